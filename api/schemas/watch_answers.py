@@ -90,6 +90,7 @@ _WATCH_EVENT = with_more(
     record(),
     alert_id=ID,
     battery_pct=NUMBER,
+    device_id=ID,
     geofence_id=ID,
     kind=_AREA,
     name=nullable(TEXT),
@@ -153,6 +154,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "check_in": ref("Watch"),
         "extend_watch": ref("Watch"),
         "replace_route": ref("Watch"),
+        "continue_walk": ref("Watch"),
         "set_ride": ref("Watch"),
         "set_walk_note": ref("Watch"),
         "my_watch": {
@@ -160,6 +162,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
                 ref("Watch"),
                 record(
                     geofences=list_of(ref("Geofence")),
+                    device_id=nullable(ID),
                     is_far=FLAG,
                     needs_code=FLAG,
                     told=nullable(_TOLD),

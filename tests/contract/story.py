@@ -200,6 +200,7 @@ class Story:
         robin.call("journey_track", **journey)
         robin.call("extend_watch", **journey, expected_at=minutes_ago(-60))
         robin.call("set_ride", **journey, expected_at=minutes_ago(-60))
+        robin.call("continue_walk", **journey, device_id=new_id())
         robin.call("set_walk_note", **journey, note="Taxi 7AB 123")
         robin.call("my_watches")
         robin.call("local_facts", time_zone="Asia/Calcutta")

@@ -232,6 +232,7 @@ _PHONE: dict[str, Arguments] = {
     "api.check_in": _walk,
     "api.extend_watch": lambda w, d: _walk(w, expected_at=d.one(_in_minutes(w, 600), None)),
     "api.replace_route": lambda w, d: _walk(w, route=OTHER_ROUTE),
+    "api.continue_walk": lambda w, d: _walk(w, device_id=d.one("a" * 32, "b" * 32)),
     "api.set_ride": lambda w, d: _walk(w, expected_at=_in_minutes(w, 600)),
     "api.set_walk_note": lambda w, d: _walk(w, note=d.one("All is well", None)),
     "api.add_geofence": _area,

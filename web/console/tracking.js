@@ -9,13 +9,12 @@ import { onPerson } from "./account.js";
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
-import { metresBetween } from "./geometry.js";
 import { outbox } from "./outbox.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
-import { refreshPlaces, savedPlaces } from "./saved-places.js";
 import { keepScreenOn } from "./screen.js";
 import { person } from "./session.js";
 import { read, remove, write } from "./store.js";
+import { isOutdated, walkOf } from "./watched-walk.js";
 
 /** @typedef {"screen" | "tracker" | "time"} WatchBy */
 /** @typedef {{lon: number, lat: number, name: string}} Place */
@@ -26,6 +25,7 @@ import { read, remove, write } from "./store.js";
  * @property {Place | null} to
  * @property {number[][]} line It is empty if the walk has no route.
  * @property {boolean} [isElsewhere] Whether the walk belongs to another device. Such a walk is not stored.
+ * @property {boolean} [wasHere] Whether another device has taken the walk over from this page.
  * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
  * @property {boolean} [hasOwnTime] Whether she has chosen the deadline, which a new route then keeps.
@@ -36,8 +36,6 @@ import { read, remove, write } from "./store.js";
 
 const POLL_MS = 5000;
 const FIND_MS = 10000;
-/** The destination of another device's walk is named after a saved place within this distance. */
-const SAME_PLACE_M = 50;
 const GOOD_ACCURACY_M = 70;
 /**
  * Request a position at least this often. Browsers report no positions while the phone stands still, and the server raises an alarm if it
@@ -46,6 +44,8 @@ const GOOD_ACCURACY_M = 70;
 const HEARTBEAT_MS = 30000;
 /** The end of a walk with a code waits at most this long for the queued positions to be sent. */
 const FLUSH_MS = 2000;
+/** A page that wakes up holds its positions back for at most this long, to learn whether another device has taken over. */
+const RESUME_MS = 2000;
 
 export const tracking = {
   /** @type {Walk | null} */
@@ -79,6 +79,8 @@ let lastSent = null;
 /** Counts changes to the watch. If the count changes during a poll, the poll's response may be out of date and is ignored. */
 let writes = 0;
 let isPolling = false;
+/** @type {Promise<unknown> | undefined} */
+let resuming;
 /** The ids of the walks that this page has ended. A slow response may still list them as running. */
 const endedIds = new Set();
 
@@ -142,9 +144,10 @@ export async function changeWalk(changes) {
 
 /** @param {import("./position.js").Fix} fix */
 async function record(fix) {
-  const walk = ownWalk();
   tracking.isLocationDenied = false;
   announce();
+  await resuming;
+  const walk = ownWalk();
   if (!walk || !isDue(fix, lastSent)) {
     return;
   }
@@ -181,18 +184,24 @@ const holdScreen = () => keepScreenOn(ownWalk() !== null && (ownWalk()?.watchBy 
 
 /** Show the route and destination that another tab or device has given to the walk. @param {any} watch */
 async function followRouteChange(watch) {
-  /** @param {Walk | null} walk */
-  const isOutdated = (walk) => {
-    const ends = [0, -1].map((end) => [walk?.line.at(end), watch.route.coordinates.at(end)]);
-    return ends.some(([ours, theirs]) => !ours || metresBetween({ lon: ours[0], lat: ours[1] }, { lon: theirs[0], lat: theirs[1] }) > 1);
-  };
-  if (watch.route && watch === tracking.watch && isOutdated(tracking.walk)) {
+  if (watch.route && watch === tracking.watch && isOutdated(tracking.walk, watch)) {
     // Another tab has stored its directions. Those of another device are not known.
     const stored = await read("walk");
-    const { to, line, route } = stored?.journey_id === watch.journey_id && !isOutdated(stored) ? stored : await walkOf(watch);
+    const { to, line, route } = stored?.journey_id === watch.journey_id && !isOutdated(stored, watch) ? stored : await walkOf(watch);
     if (watch === tracking.watch) {
       await changeWalk({ to, line, route });
     }
+  }
+}
+
+/** Start or stop sending positions if she has continued the walk on this device or on another. @param {any} watch */
+async function followDeviceChange(watch) {
+  const isElsewhere = watch.device_id !== (await read("device"));
+  const { walk } = tracking;
+  if (walk && watch.device_id && watch === tracking.watch && isElsewhere !== Boolean(walk.isElsewhere)) {
+    // The copy of the line makes the page rebuild its directions.
+    follow({ ...walk, line: [...walk.line], isElsewhere, wasHere: isElsewhere }, watch);
+    await (isElsewhere ? remove("walk") : write("walk", tracking.walk));
   }
 }
 
@@ -218,6 +227,7 @@ export async function refreshWatch() {
     }
     if (writes === before) {
       await takeWatch(watch);
+      await followDeviceChange(watch);
       await followRouteChange(watch);
     }
   } catch (error) {
@@ -234,9 +244,9 @@ export async function refreshWatch() {
   }
 }
 
-/** @param {Walk | null} walk */
-function follow(walk) {
-  Object.assign(tracking, { walk, watch: null, failure: null, isUnconfirmed: false, deliveredAt: 0, trackedAt: 0 });
+/** @param {Walk | null} walk @param {any} watch */
+function follow(walk, watch = null) {
+  Object.assign(tracking, { walk, watch, failure: null, isUnconfirmed: false, deliveredAt: 0, trackedAt: 0 });
   lastSent = null;
   if (ownWalk()) {
     listenToSensor();
@@ -274,14 +284,6 @@ export async function takeUp(walk, watch) {
   }
 }
 
-/** Return the walk that a watch describes. @param {any} watch @returns {Promise<Walk>} */
-async function walkOf({ journey_id, to_lon, to_lat, route, silence_after }) {
-  const end = to_lon === null ? null : { lon: to_lon, lat: to_lat };
-  const places = end ? await refreshPlaces().catch(savedPlaces) : [];
-  const to = end && { ...end, name: places.find((place) => metresBetween(place, end) < SAME_PLACE_M)?.name ?? "" };
-  return { journey_id, person: await person(), to, line: route?.coordinates ?? [], watchBy: silence_after ? "screen" : "time" };
-}
-
 /** If this page shows no walk, show the newest one that the server is watching. */
 export async function findWalkElsewhere() {
   const me = await person();
@@ -297,10 +299,11 @@ export async function findWalkElsewhere() {
   }
 }
 
-/** Send this device's positions for a walk that began on another. */
+/** Take a walk over from another device, which stops sending positions at its next poll. */
 export async function continueHere() {
-  const { watch } = tracking;
-  await takeUp(await walkOf(watch), watch);
+  const device_id = (await read("device")) ?? crypto.randomUUID();
+  await write("device", device_id);
+  await changeWatch("continue_walk", { device_id }).finally(refreshWatch);
 }
 
 /**
@@ -357,7 +360,9 @@ async function resume() {
     listenToSensor();
     holdScreen();
   }
-  await (tracking.walk ? refreshWatch() : findWalkElsewhere());
+  const refreshing = tracking.walk ? refreshWatch() : findWalkElsewhere();
+  resuming = Promise.race([refreshing.catch(() => null), new Promise((resolve) => setTimeout(resolve, RESUME_MS))]);
+  await refreshing;
 }
 
 export function beginTracking() {

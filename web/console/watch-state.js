@@ -33,7 +33,7 @@ function positionState() {
   const { walk, watch, isLocationDenied, deliveredAt, trackedAt } = tracking;
   const locatedAt = Math.max(deliveredAt, Date.parse(watch.located_at) || 0);
   if (walk?.isElsewhere) {
-    return { text: t("state_elsewhere"), isFine: true };
+    return { text: t(walk.wasHere ? "state_handed_over" : "state_elsewhere"), isFine: !walk.wasHere };
   }
   if (walk?.watchBy === "time") {
     const text = watch.is_riding && walk.to ? "state_riding" : "state_time";

@@ -19,6 +19,7 @@ begin
     end if;
     return core.watch_summary(v_watch)::jsonb || jsonb_build_object(
         'geofences', core.geofences_of(v_watch),
+        'device_id', core.sending_device(p_journey_id),
         'is_far', v_is_far,
         'needs_code', v_needs_code,
         'told', core.told_at_end(v_watch),

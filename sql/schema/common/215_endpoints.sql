@@ -52,6 +52,7 @@ insert into core.endpoints (endpoint, class, is_repeatable) values
 ('start_journey', 'writes', true),
 ('end_journey', 'writes', true),
 ('watch_journey', 'writes', true),
+('continue_walk', 'writes', true),
 ('set_ride', 'writes', true),
 ('set_walk_note', 'writes', true),
 ('my_watches', 'reads', false),

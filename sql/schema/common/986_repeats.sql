@@ -3,7 +3,7 @@
 update core.endpoints set needs_key = true
 where endpoint in (
     'acknowledge_alert', 'acknowledge_by_link', 'add_contact', 'cancel_sos', 'check_in_by_link', 'connect_messenger',
-    'end_all_alerts', 'end_journey', 'leave_walker', 'remove_place', 'request_report',
+    'continue_walk', 'end_all_alerts', 'end_journey', 'leave_walker', 'remove_place', 'request_report',
     'resolve_alert', 'resolve_by_link', 'save_place', 'set_ride', 'set_walk_note', 'start_code_reset',
     'stop_code_reset', 'watch_journey'
 );

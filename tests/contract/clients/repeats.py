@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from tests.contract.clients.cast import HERE, TRIP, Cast
-from tests.contract.story import minutes_ago
+from tests.contract.story import minutes_ago, new_id
 
 Steps = Iterator[dict[str, Any]]
 CASES: dict[str, Callable[[Cast], Steps]] = {}
@@ -97,6 +97,12 @@ def _(cast: Cast) -> Steps:
 def _(cast: Cast) -> Steps:
     yield {**cast.walk, "expected_at": minutes_ago(-10)}
     cast.call("set_ride", **cast.walk, expected_at=minutes_ago(-60))
+
+
+@case("continue_walk")
+def _(cast: Cast) -> Steps:
+    yield {**cast.walk, "device_id": new_id()}
+    cast.call("continue_walk", **cast.walk, device_id=new_id())
 
 
 @case("set_walk_note")

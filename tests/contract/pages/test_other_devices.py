@@ -133,3 +133,34 @@ async def test_two_open_forms_start_one_timer(town: Town, phone: Phone, other: P
     await other.tap("Start")
     await expect(other.page.get_by_text("still watching another walk")).to_be_visible()
     assert of_watch(town, phone, "count(*)") == 1
+
+
+async def test_after_continue_here_the_first_device_stops_sending(
+    town: Town, phone: Phone, other: Phone
+) -> None:
+    async def lose_response(call):
+        await call.fetch()
+        await call.abort()
+
+    await set_out(town, phone, "screen")
+    await phone.page.goto("about:blank")
+    await other.move(START[0], 38.9002)
+    await other.sign_in()
+    async with other.page.expect_request("**/record_points"):
+        await other.tap("Continue here")
+    await phone.move(*HOME)
+    await phone.page.goto(f"{phone.url}/walk")
+    await expect(phone.page.locator("#watch-state")).to_contain_text("has stopped sending")
+    await phone.check("battery-6-handed-over")
+    at_home = "select count(*) from core.journey_points where user_id = %s and st_y(geom) = %s"
+    assert town.one(at_home, phone.walker.person, HOME[1]) == 0
+
+    # She takes the walk back. A lost response must not leave both devices silent.
+    await phone.page.route("**/continue_walk", lose_response)
+    async with phone.page.expect_request("**/record_points"):
+        await phone.tap("Continue here")
+    await expect(phone.page.locator("#turn")).to_be_visible()
+    await expect(other.page.locator("#watch-state")).to_contain_text("has stopped sending")
+    await other.tap("Sign out")
+    await expect(other.button("Sign in")).to_be_visible()
+    assert of_watch(town, phone, "state") == "active"

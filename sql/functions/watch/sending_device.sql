@@ -1,0 +1,14 @@
+create or replace function core.sending_device(p_journey_id uuid) returns uuid
+language sql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+select (e.content ->> 'device_id')::uuid
+from core.journey_events as e
+where e.journey_id = p_journey_id and e.event = 'settings' and e.reason = 'device'
+order by e.seq desc
+limit 1
+$$;
+
+comment on function core.sending_device(uuid) is
+'Returns the device on which a walk was last continued, or null if it is still on the device that began it.';
+grant execute on function core.sending_device(uuid) to saferoute_api;
