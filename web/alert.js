@@ -48,6 +48,25 @@ function stateText(alert) {
   return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
 }
 
+function causeText(alert) {
+  var cause = alert.concern || alert.cause;
+  var text = cause === "sos" ? "" : words["alert_" + cause] || words.concern;
+  if (alert.walk && alert.walk.is_riding) {
+    text = words.riding + " " + (cause === "deviation" ? words.wrong_way : text);
+  }
+  return fill(text, { name: alert.from_name });
+}
+
+// Returns the sentence that names the contact who has ended the alert, or "".
+function endedByText(alert) {
+  if (alert.ended_by !== "contact" || isOutlived(alert)) {
+    return "";
+  }
+  // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
+  var isYou = alert.closed_by_you && !alert.ended_by_name;
+  return isYou ? words.ended_by_you : fill(words.ended_by, { who: alert.ended_by_name || words.a_contact });
+}
+
 function showBanner(alert) {
   var name = { name: alert.from_name };
   var isSos = alert.cause === "sos";
@@ -60,7 +79,7 @@ function showBanner(alert) {
   put("drill", alert.drill ? words.drill : "");
   put("title", title);
   put("duress", isDuress(alert) ? fill(words.duress, name) : "");
-  put("cause", isOver || (isSos && !alert.concern) ? "" : fill(words["alert_" + (alert.concern || alert.cause)] || words.concern, name));
+  put("cause", isOver ? endedByText(alert) : causeText(alert));
   if (isOver) {
     put("time", alert.ended_at ? clock(alert.ended_at, alert.time_zone) + " (" + ago(alert.ended_at) + ")" : "");
   } else if (!isSos && alert.concern_at) {
@@ -88,12 +107,13 @@ function showPlace(alert) {
   put("where", isStart ? words.where_began : words.where);
   put("place", isKnown ? alert.place || alert.lat.toFixed(5) + ", " + alert.lon.toFixed(5) : words.unknown);
   put("age", at ? fill(age, { name: alert.from_name, time: clock(at, alert.time_zone), ago: ago(at) }) : "");
-  element("age").className = isOld || isStart ? "urgent" : "soft";
+  element("age").className = isOld || isStart ? "doubtful" : "soft";
   put("accuracy", isKnown ? accuracy : "");
-  put("battery", typeof alert.battery_pct === "number" ? fill(words.battery, { n: Math.round(alert.battery_pct) }) : "");
+  put("battery", !isOver && typeof alert.battery_pct === "number" ? fill(words.battery, { n: Math.round(alert.battery_pct) }) : "");
   put("note-title", alert.walk_note ? fill(words.note, { name: alert.from_name }) : "");
   put("note", alert.walk_note || "");
   showPosition(isKnown ? alert : null, path.concat([[alert.lon, alert.lat]]), isStart);
+  element("position").hidden = !alert.place; // Without a name, the place itself shows the coordinates.
   element("facts").hidden = isOver;
 }
 
@@ -169,19 +189,23 @@ function showButtons(alert) {
   offer(isOver ? [] : closing.concat(alert.acknowledged_by_you ? ["refresh"] : ["care", "refresh"]));
 }
 
+// Highlights the step that follows "I'll help": a call to the walker, or to the emergency number if she is under duress.
+function showNextCall(alert) {
+  var next = isDuress(alert) ? "call-emergency" : "call";
+  var isDue = !isOver && alert.acknowledged_by_you;
+  ["call", "call-emergency"].forEach(function (id) {
+    element(id).className = isDue && id === next ? "action first" : "action";
+  });
+}
+
 function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
   var news = words.has_news + (alert.state === "active" ? " " + words.active : "");
   var state = fill((!isOver && (hasNews ? news : own)) || stateText(alert), { name: alert.from_name });
-  if (alert.ended_by === "contact" && !isOutlived(alert)) {
-    // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
-    var isYou = alert.closed_by_you && !alert.ended_by_name;
-    state += " " + (isYou ? words.ended_by_you : fill(words.ended_by, { who: alert.ended_by_name || words.a_contact }));
-  }
   if (!isOver && Date.now() - heardAt > STALE_MS) {
     return words.offline + " " + fill(words.stale, { ago: elapsed(Date.now() - heardAt), text: state });
   }
-  return state;
+  return (state + " " + endedByText(alert)).trim();
 }
 
 function show(alert) {
@@ -192,9 +216,8 @@ function show(alert) {
   showMessages(alert);
   showWalk(alert);
   put("outcome", outcome(alert));
-  // Hide the outcome visually if it repeats the banner's title. It stays in the page, because it is the element that screen readers
-  // announce.
-  element("outcome").className = element("outcome").textContent === element("title").textContent ? "unseen" : "";
+  // Hide the outcome visually if it repeats the banner. It stays in the page, because it is the element that screen readers announce.
+  element("outcome").className = isOver ? "unseen" : "";
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
   var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone);
   var doubt = isOutlived(alert) ? words.open_other_alarm : words.unconfirmed;
@@ -202,6 +225,7 @@ function show(alert) {
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
   showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));
+  showNextCall(alert);
   showButtons(alert);
 }
 
@@ -264,6 +288,7 @@ function ask(name, isByItself) {
       known = null;
       isOver = true;
       put("outcome", words.gone);
+      element("outcome").className = "";
       put("question", "");
       offer([]);
     } else if (!isByItself) {

@@ -112,7 +112,9 @@ function clock(text, zone) {
   var isToday = say(at, shown, true, false) === say(new Date(Date.now() - ahead), shown, true, false);
   // A deadline just after midnight needs no date.
   var hoursLeft = (at.getTime() - (Date.now() - ahead)) / 3600000;
-  return say(at, shown, !isToday && !(hoursLeft > 0 && hoursLeft < 12), true, isHere ? undefined : "long");
+  var time = say(at, shown, false, true, isHere ? undefined : "short");
+  // The date comes last, because sentences put "at" before the result.
+  return isToday || (hoursLeft > 0 && hoursLeft < 12) ? time : time + ", " + say(at, shown, true, false);
 }
 
 // Formats a distance given in metres. Readers in the United States get feet or miles, and others get metres or kilometres.

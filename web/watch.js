@@ -40,7 +40,8 @@ function isPaused() {
 }
 
 function sentence() {
-  var concern = words["concern_" + (walk.alert || walk.reason)];
+  var cause = walk.alert || walk.reason;
+  var concern = cause === "deviation" && walk.is_riding ? words.wrong_way : words["concern_" + cause];
   if (walk.alert) {
     // Check for an alert before the walk's state, because an alert stays open after the walk has ended.
     return concern ? concern + " " + words.alarm : words.help;
@@ -63,6 +64,9 @@ function sentence() {
   if (walk.state === "active" && !walk.reason) {
     // The server is not monitoring this walk, so the page cannot say that all is well.
     return words.walking;
+  }
+  if (walk.state === "active" && walk.is_riding) {
+    return words.active_riding;
   }
   return (concern && walk.state !== "active" ? concern + " " : "") + words[walk.state];
 }
@@ -185,6 +189,7 @@ function show() {
   element("banner").className = "banner " + (isStale && mood !== "alarm" ? "caution" : mood);
   element("walk").hidden = element("details").hidden = !walk;
   element("worries").hidden = mood === "good";
+  put("ride", walk && walk.is_riding && walk.state !== "ended" ? words.riding : "");
   put("arrival", walk && !isStale ? arrival() : "");
   put("news", walk && isStale ? fill(words.stale, { ago: elapsed(Date.now() - heardAt), text: sentence() }) : "");
   if (walk) {

@@ -21,8 +21,13 @@ from api.schemas.types import Schema, nullable
 
 _METRES: Schema = {"type": "number"}
 _POINT: Schema = {**list_of({"type": "number"}), "description": "Longitude and latitude."}
-_WALK = record(
-    started_at=TIME, **nullables(_POINT, "start", "destination"), route=nullable(list_of(_POINT))
+_WALK = with_more(
+    record(
+        started_at=TIME,
+        **nullables(_POINT, "start", "destination"),
+        route=nullable(list_of(_POINT)),
+    ),
+    is_riding=FLAG,
 )
 _STATE = one_of("countdown", "active", "acknowledged", "resolved", "cancelled", "lapsed")
 _CAUSE = one_of(

@@ -28,7 +28,7 @@ WITHOUT_VALUE = {
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name", "ToldAlert.other_alarm"),
     *("NewTracker.format", "NewTracker.last_heard_at", "NewTracker.last_position_at"),
     *("warning_by_link.due_at", "check_in_by_link.due_at", "ToldAlert.concern"),
-    *("ToldAlert.concern_at", "ToldAlert.first_walk"),
+    *("ToldAlert.concern_at", "ToldAlert.first_walk", "ToldAlert.first_walk.is_riding"),
     *(f"ToldAlert.first_walk.{name}" for name in ("start", "destination", "route", "started_at")),
     *("NewTracker.last_result", "who_can_see_me.sessions", "Session"),
     *(

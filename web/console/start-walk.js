@@ -25,10 +25,7 @@ async function endEarlierWalks() {
   if (!tracking.walk) {
     return true;
   }
-  const buttons = [
-    { label: t("earlier_end"), value: "end", isMain: true },
-    { label: t("earlier_keep") },
-  ];
+  const buttons = [{ label: t("earlier_end"), value: "end", isMain: true }, { label: t("earlier_keep") }];
   const isWanted = await showDialog(t("earlier_title"), [make("p", {}, t("earlier_why"))], buttons);
   return Boolean(isWanted) && (await askToEndWalk(false)) && endEarlierWalks();
 }

@@ -86,7 +86,7 @@ export const list = (names) => new Intl.ListFormat(locale).format(names);
 export const month = (moment, timeZone) => new Date(moment).toLocaleDateString(locale, { timeZone, month: "short", year: "numeric" });
 
 /**
- * Format a time of day, such as "23:10". The date is put before it if it is neither today nor within the next twelve hours.
+ * Format a time of day, such as "23:10". The date follows if it is neither today nor within the next twelve hours.
  * @param {string | number} moment
  * @param {string} [timeZone]
  */
@@ -96,7 +96,7 @@ export function clock(moment, timeZone) {
   const day = (date) => date.toLocaleDateString(locale, { timeZone, day: "numeric", month: "long" });
   const time = at.toLocaleTimeString("en-GB", { timeZone, ...TIME_OF_DAY });
   const hoursLeft = (at.getTime() - now()) / 3600000;
-  return day(at) === day(new Date(now())) || (hoursLeft > 0 && hoursLeft < 12) ? time : `${day(at)}, ${time}`;
+  return day(at) === day(new Date(now())) || (hoursLeft > 0 && hoursLeft < 12) ? time : `${time}, ${day(at)}`;
 }
 
 /** @param {string | number} moment */

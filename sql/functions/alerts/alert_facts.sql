@@ -6,6 +6,7 @@ begin
     return core.with_walk_notes(jsonb_build_object('phone', (select u.phone from core.users as u where u.user_id = p_user_id), 'walk', (
         select core.planned_route(j.journey_id, 'exact') || jsonb_build_object(
             'start', case when core.is_place(st_x(j.origin), st_y(j.origin)) then array[st_x(j.origin), st_y(j.origin)] end,
+            'is_riding', exists (select from core.watches as w where w.journey_id = j.journey_id and w.is_riding),
             'started_at', j.started_at
         )
         from core.journeys as j

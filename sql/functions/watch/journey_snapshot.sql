@@ -40,6 +40,7 @@ begin
             select e.reason from core.journey_events as e where e.journey_id = p_journey_id and e.seq = v_state_seq and e.state = 'ended'
         )),
         'expected_at', v_watch.expected_at,
+        'is_riding', v_watch.is_riding is true,
         'eta', v_watch.eta,
         'ended_at', core.walk_ended_at(v_journey),
         'position', case

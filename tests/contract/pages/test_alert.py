@@ -80,9 +80,9 @@ async def test_a_contact_accepts_and_then_acknowledges_an_alert(town: Town, page
     await page.goto(_link(town, alert_id, number))
     await expect(page.get_by_role("heading", level=1)).to_have_text("Zoë needs help")
     await expect(page.get_by_role("listitem")).to_contain_text("<i>Hurry</i>")
-    there = r"\d?\d:\d\d Japan Standard Time"
+    there = r"\d?\d:\d\d GMT\+9(, \d+ \w+)?"
     await expect(page.locator("#time")).to_have_text(
-        re.compile(rf"^SOS pressed at .*{there} \(3 h.* ago\), received at .*{there}$")
+        re.compile(rf"^SOS pressed at {there} \(3 h.* ago\), received at {there}$")
     )
     await expect(page.locator("#age")).to_contain_text("This position is old:")
     await expect(page.locator("#age")).to_contain_text("3 h ago")
@@ -119,6 +119,9 @@ async def test_the_call_and_directions_links_are_visible_without_scrolling(
         await expect(page.get_by_role("link", name=name)).to_have_attribute("href", address)
         await expect(page.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)
     await assert_accessible(page)
+    await expect(page.locator(".first:visible")).to_have_text(["I’ll help"])
+    await page.get_by_role("button", name="I’ll help").click()
+    await expect(page.locator(".first:visible")).to_have_text(["Call Zoë"])
 
     town.call("resolve_alert", walk, alert_id=walk.journey_id)
     await page.get_by_role("button", name="Refresh").click()

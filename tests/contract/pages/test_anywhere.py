@@ -78,7 +78,7 @@ async def test_a_timer_far_from_any_map_runs_out(town: Town, phone: Phone, other
     await friend.page.goto(town.one(ALARM_LINK, number))
     await expect(friend.page.locator("#note")).to_have_text("<b>Red coat</b>")
     await expect(friend.page.locator("#place")).to_have_text("-33.86880, 151.20930")
-    await expect(friend.page.locator("#time")).to_contain_text("Australian Eastern")
+    await expect(friend.page.locator("#time")).to_contain_text("GMT+1")
     assert await is_in_reach(friend.page.get_by_role("link", name="Call 000"))
     await friend.check("timer-6-friend")
     await friend.page.get_by_role("button", name="I reached them").click()
@@ -208,6 +208,9 @@ async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     # Her home lies to the north-east, and the taxi has gone 4 km south in the last six minutes.
     await page.goto("about:blank")
     journey_id = str(of_watch(town, phone, "journey_id"))
+    await page.goto(town.call("share_journey", phone.walker, journey_id=journey_id)["link"])
+    await expect(page.locator("#banner")).to_contain_text("On a bus or in a taxi")
+    await expect(page.locator("#banner")).not_to_contain_text("walking")
     for change in BEGIN_EARLIER:
         town.database.execute(change, [journey_id])
     way = [
@@ -221,7 +224,7 @@ async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     for minutes in (6, 12):
         sweep(town, minutes)
     await page.goto(town.one(ALARM_LINK, number))
-    await expect(page.locator("#cause")).to_contain_text("away from the destination")
+    await expect(page.locator("#cause")).to_contain_text("in a taxi. The ride is heading away")
     await expect(page.locator("#note")).to_have_text("Taxi AB 123")
     await phone.check("taxi-5-friend")
 

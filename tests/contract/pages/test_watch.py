@@ -24,7 +24,7 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     state = page.get_by_role("status")
     await expect(state).to_contain_text("The phone has not sent a position yet.")
     await expect(page.locator("#place")).to_have_text("not known yet")
-    await expect(page.locator("#arrival")).to_contain_text("Japan Standard Time")
+    await expect(page.locator("#arrival")).to_contain_text("GMT+9")
 
     town.moves(walk, battery_pct=41)
     await expect(state).to_have_text("Still walking, all is well so far.")

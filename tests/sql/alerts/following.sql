@@ -75,7 +75,7 @@ select api.raise_sos(journey_id => tests.id(4));
 reset role;
 update core.users set phone = '+442079460199';
 select is(
-    (tests.seen_by_ben() -> 'walk') - 'started_at',
+    (tests.seen_by_ben() -> 'walk') - 'started_at' - 'is_riding',
     '{"start": [-77.03, 38.9], "destination": [-77.03, 38.91], "route": [[-77.03, 38.9], [-77.03, 38.91]]}',
     'contacts see the start, destination and route that the walk had when the alert began'
 );

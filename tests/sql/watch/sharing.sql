@@ -72,7 +72,8 @@ select is(
     jsonb_build_object(
         'type', 'snapshot', 'topic', 'journey:' || tests.walk_id(), 'state_seq', 0, 'state', 'active', 'reason', null,
         'expected_at', null, 'eta', null, 'ended_at', null, 'path', '[]'::json,
-        'precision', 'exact', 'battery_pct', 41, 'time_zone', 'America/New_York', 'emergency_number', '911', 'alert', null
+        'precision', 'exact', 'battery_pct', 41, 'time_zone', 'America/New_York', 'emergency_number', '911', 'alert', null,
+        'is_riding', false
     ),
     'the snapshot has the state of the walk, but omits the walker''s identity, the origin, the destination and the path from before the link was created'
 );
