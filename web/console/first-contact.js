@@ -39,6 +39,7 @@ export async function askForFirstContact() {
   const contact = await answer;
   remember("askedForContact", true);
   if (contact) {
+    remember("invited", [contact.name]);
     await showDialog(t("contact_title"), [make("p", {}, invitationState(contact))], [{ label: t("done"), isMain: true }]);
   }
 }

@@ -26,7 +26,7 @@ export { reason } from "./words.js";
  * make a slow phone respond late to the first taps.
  */
 const WORKER_AFTER_MS = 3000;
-const PERSONAL_COPIES = ["askedForContact", "contacts", "hasCode", "places", "showRoute", "unreachable", "unusedTracker", "watchBy"];
+const PERSONAL_COPIES = ["askedForContact", "contacts", "deadline", "hasCode", "invited", "places", "showRoute", "unreachable", "unusedTracker", "watchBy"];
 
 /** Sign out without asking, and remove the person's data from this browser. */
 export async function signOutNow() {
@@ -71,9 +71,9 @@ function drawWalkBar() {
   const bar = byId("walk-bar");
   bar.hidden = !tracking.walk;
   if (tracking.walk) {
-    const { text, isFine } = watchState();
+    const { told = "", text, isFine } = watchState();
     say(byId("walk-bar-to"), walkTitle(tracking.walk));
-    say(byId("walk-bar-state"), text);
+    say(byId("walk-bar-state"), `${told} ${text}`.trim());
     bar.classList.toggle("fine", isFine);
   }
 }

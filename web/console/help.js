@@ -321,6 +321,8 @@ export async function refreshHelp() {
       "contacts",
       accepted.map(({ name, channel, address }) => ({ name, phone: channel === "sms" ? address : null })),
     );
+    const invited = contacts.filter(({ state }) => state === "invited").map(({ name }) => name);
+    remember("invited", invited);
     remember("hasCode", settings.has_code);
     remember("unreachable", unreachable);
   } catch {

@@ -4,6 +4,7 @@
 
 import { signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
+import { drawDeadline } from "./deadline.js";
 import { byId, inputById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { metresBetween } from "./geometry.js";
@@ -16,8 +17,8 @@ import { continueHere, onTracking, tracking } from "./tracking.js";
 import { findWalks, maneuvers, mapLines, steps } from "./walks.js";
 import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
-import { walkTitle, watchState } from "./watch-state.js";
-import { clock, distance, language, minutes, t } from "./words.js";
+import { invitedNames, walkTitle, watchState } from "./watch-state.js";
+import { distance, language, minutes, t } from "./words.js";
 
 const WALKING_MPS = 1.33;
 const AT_DESTINATION_M = 30;
@@ -79,7 +80,7 @@ function drawTurn(guide, walk) {
   say(byId("turn-text"), isAsking ? question : isThere ? t("at_destination") : isLast ? walk.to?.name : next?.maneuver.instruction);
   byId("reroute").hidden = !isAsking;
   byId("keep-route").hidden = !proposed;
-  byId("arrived").classList.toggle("first", isThere || !guide);
+  byId("arrived").classList.toggle("first", isThere);
   say(
     byId("way-left"),
     !guide || isOffRoute || isThere ? "" : `${minutes(guide.metresLeft / WALKING_MPS)} · ${distance(guide.metresLeft)}`,
@@ -91,27 +92,24 @@ function drawTurn(guide, walk) {
 /** @param {import("./tracking.js").Walk} walk */
 function drawWatch(walk) {
   const { watch, failure } = tracking;
-  const { text, isFine } = watchState();
+  const { told = "", text, isFine } = watchState();
   if (watch && watch.expected_at !== shownDeadline) {
     // A change has arrived even if its response was lost, so an error would now invite her to repeat it.
     shownDeadline = watch.expected_at;
     say(byId("way-trouble"), "");
   }
   say(byId("way-to"), walkTitle(walk));
-  say(byId("watch-state"), text);
+  say(byId("watch-told"), told);
+  say(byId("watch-text"), text);
   byId("watch-state").classList.toggle("fine", isFine);
-  const isExcused = watch?.reason === "alert_closed" && Date.parse(watch.arrival_due_at) <= Date.parse(watch.state_since);
-  const canSetTime = Boolean(watch) && (watch.state !== "alarm" || Boolean(watch.isSilent));
-  const willAsk = canSetTime && watch.expected_at && !isExcused;
-  say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.arrival_due_at ?? watch.expected_at) }) : "");
+  drawDeadline();
   say(byId("way-watch-by"), t(`by_${walk.watchBy ?? "screen"}_short`));
   byId("way-watch-by").hidden = Boolean(walk.isElsewhere || watch?.is_riding);
   say(byId("way-ride"), walk.isElsewhere ? "" : t(watch?.is_riding ? "ride_end" : "ride"));
   say(byId("way-note"), watch?.note ? `${t("note")}: ${watch.note}` : t("note"));
   say(byId("arrived"), t(walk.isElsewhere || !walk.to ? "i_am_home" : "arrived"));
   byId("continue").hidden = !walk.isElsewhere || !watch;
-  byId("longer").hidden = byId("way-time").hidden = !canSetTime;
-  byId("way-invite").hidden = watch?.would_tell.length !== 0;
+  byId("way-invite").hidden = watch?.would_tell.length !== 0 || invitedNames().length > 0;
   byId("way-sign-in").hidden = failure?.status !== 401;
 }
 

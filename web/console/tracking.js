@@ -11,6 +11,7 @@ import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { outbox } from "./outbox.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
+import { remember } from "./preferences.js";
 import { keepScreenOn } from "./screen.js";
 import { person } from "./session.js";
 import { read, remove, write } from "./store.js";
@@ -56,6 +57,8 @@ export const tracking = {
   failure: null,
   /** Whether the call that starts the watch is still in the outbox. */
   isUnconfirmed: false,
+  /** A new deadline that is still in the outbox, or "". */
+  queuedDeadline: "",
   isLocationDenied: false,
   /**
    * The time of the newest accurate position that the server has accepted from this page. It is tracked here because `my_watch` can lag
@@ -118,6 +121,7 @@ async function takeWatch(watch) {
     return;
   }
   tracking.watch = watch;
+  remember("deadline", { journey_id: watch.journey_id, at: watch.arrival_due_at ?? watch.expected_at });
   tracking.failure = null;
   if (watch.state === "ended") {
     // The end of a walk needs no code at its destination.
@@ -211,11 +215,11 @@ export async function refreshWatch() {
     return;
   }
   const before = writes;
-  tracking.isUnconfirmed = (await outbox.waiting()).some(
-    ({ name, given }) => name === "watch_journey" && given.journey_id === walk.journey_id,
-  );
+  const queued = (await outbox.waiting()).filter(({ given }) => given.journey_id === walk.journey_id);
+  tracking.isUnconfirmed = queued.some(({ name }) => name === "watch_journey");
+  tracking.queuedDeadline = String(queued.findLast(({ name }) => name === "extend_watch")?.given.expected_at ?? "");
+  announce();
   if (tracking.isUnconfirmed) {
-    announce();
     return;
   }
   try {
@@ -246,7 +250,7 @@ export async function refreshWatch() {
 
 /** @param {Walk | null} walk @param {any} watch */
 function follow(walk, watch = null) {
-  Object.assign(tracking, { walk, watch, failure: null, isUnconfirmed: false, deliveredAt: 0, trackedAt: 0 });
+  Object.assign(tracking, { walk, watch, failure: null, isUnconfirmed: false, queuedDeadline: "", deliveredAt: 0, trackedAt: 0 });
   lastSent = null;
   if (ownWalk()) {
     listenToSensor();
@@ -263,6 +267,7 @@ async function finish(hasArrived, at, wasWatched = true) {
     const { journey_id, isElsewhere } = tracking.walk;
     tracking.ended = { journey_id, isElsewhere, hasArrived, at, wasWatched };
     endedIds.add(journey_id);
+    remember("deadline", null);
     follow(null);
     if (!isElsewhere) {
       await remove("walk");

@@ -75,8 +75,10 @@ export function beginWarnings() {
   answerWith("warning-ok", checkIn);
   answerWith("warning-later", async () => {
     await extendWalk();
-    // More time does not end a second concern, such as a missed check-in.
-    if (currentWarning()?.cause === "overdue") {
+    if (tracking.queuedDeadline) {
+      say(byId("warning-trouble"), t("time_not_sent", { time: clock(tracking.queuedDeadline) }));
+    } else if (currentWarning()?.cause === "overdue") {
+      // More time does not end a second concern, such as a missed check-in.
       await checkIn();
     }
   });

@@ -3,8 +3,10 @@
 
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
+import { deadline } from "./deadline.js";
+import { outbox } from "./outbox.js";
 import { personalLink } from "./own-account.js";
-import { changeWalk, changeWatch, tracking } from "./tracking.js";
+import { changeWalk, changeWatch, refreshWatch, tracking } from "./tracking.js";
 
 const MINUTE_MS = 60000;
 /** The arrival deadline is the expected duration times SPARE_FACTOR, plus SPARE_MINUTES, because people stop and wait at traffic lights. */
@@ -21,7 +23,10 @@ export const minutesAllowed = (feature) => (feature.properties.duration_s / 60) 
 export const inMinutes = (minutes) => new Date(now() + minutes * MINUTE_MS).toISOString();
 
 /** Return the minutes until the arrival deadline, or 0 if it has passed or there is none. */
-export const minutesLeft = (watch = tracking.watch) => Math.max(0, (Date.parse(watch?.expected_at) - now()) / MINUTE_MS || 0);
+export function minutesLeft(watch = tracking.watch) {
+  const at = tracking.queuedDeadline || (watch ? watch.expected_at : deadline());
+  return Math.max(0, (Date.parse(at) - now()) / MINUTE_MS || 0);
+}
 
 /** @param {number[][]} coordinates */
 const lineString = (coordinates) => JSON.stringify({ type: "LineString", coordinates });
@@ -41,15 +46,33 @@ export const checkIn = () => changeWatch("check_in");
 /** Fetch the watch, because another device may have changed it since the last poll. */
 const currentWatch = () => rpc("my_watch", { journey_id: tracking.walk?.journey_id });
 
+/** Send a new deadline, or queue it if the server does not answer. @param {number} minutes From now. */
+async function sendDeadline(minutes) {
+  const given = { journey_id: tracking.walk?.journey_id ?? "", expected_at: inMinutes(minutes) };
+  // A deadline must not overtake a queued one, which would then replace it.
+  if (!tracking.queuedDeadline) {
+    try {
+      return await changeWatch("extend_watch", given);
+    } catch (error) {
+      if (!error.isPassing) {
+        throw error;
+      }
+    }
+  }
+  await outbox.add("extend_watch", given);
+  tracking.queuedDeadline = given.expected_at;
+  refreshWatch();
+}
+
 /** @param {number} minutes From now. */
 export async function moveDeadline(minutes) {
-  await changeWatch("extend_watch", { expected_at: inMinutes(minutes) });
+  await sendDeadline(minutes);
   await changeWalk({ hasOwnTime: true });
 }
 
 export async function extendWalk() {
-  const minutes = Math.min(MOST_MINUTES, minutesLeft(await currentWatch()) + EXTENSION_MINUTES);
-  await changeWatch("extend_watch", { expected_at: inMinutes(minutes) });
+  const watch = await currentWatch().catch(() => tracking.watch);
+  await sendDeadline(Math.min(MOST_MINUTES, minutesLeft(watch) + EXTENSION_MINUTES));
 }
 
 /** @param {number} minutes The time until she expects to arrive. */

@@ -3,6 +3,8 @@
 // text claims only what the server has confirmed.
 
 import { now } from "./clock.js";
+import { deadline } from "./deadline.js";
+import { recall } from "./preferences.js";
 import { isHome } from "./saved-places.js";
 import { screenProblem } from "./screen.js";
 import { tracking } from "./tracking.js";
@@ -15,7 +17,8 @@ const STALE_MS = 120000;
 /** @param {import("./tracking.js").Walk} walk */
 export function walkTitle({ to }) {
   const way = tracking.watch?.is_riding ? "riding" : "walking";
-  if (!to && tracking.watch?.reason === "alert_closed" && Date.parse(tracking.watch.expected_at) < now()) {
+  const hasRunOut = tracking.watch?.reason === "overdue" || Date.parse(deadline() ?? "") < now();
+  if (!to && way === "walking" && hasRunOut) {
     return t("timer_over");
   }
   if (!to?.name) {
@@ -24,9 +27,16 @@ export function walkTitle({ to }) {
   return isHome(to) ? t(`${way}_home`) : t(`${way}_to`, { place: to.name });
 }
 
+/** Return the names of the contacts who have not answered their invitation. @returns {string[]} */
+export const invitedNames = () => recall("invited") ?? [];
+
 /** Return a sentence that names the contacts who would be alerted. @param {{name: string}[]} contacts */
-export const whoIsTold = (contacts) =>
-  contacts.length ? t("will_tell", { names: list(contacts.map(({ name }) => name)) }) : t("tell_nobody");
+export function whoIsTold(contacts) {
+  if (contacts.length) {
+    return t("will_tell", { names: list(contacts.map(({ name }) => name)) });
+  }
+  return invitedNames().length ? t("tell_invited", { names: list(invitedNames()) }) : t("tell_nobody");
+}
 
 /** @returns {{text: string, isFine: boolean}} */
 function positionState() {
@@ -52,7 +62,7 @@ function positionState() {
   return isLocationDenied ? { text: `${t("state_denied")} ${text}`, isFine: false } : { text, isFine };
 }
 
-/** @returns {{text: string, isFine: boolean}} */
+/** @returns {{told?: string, text: string, isFine: boolean}} `told` says who would be alerted. */
 export function watchState() {
   const { watch, failure } = tracking;
   if (tracking.isUnconfirmed) {
@@ -75,5 +85,7 @@ export function watchState() {
   const position = screenProblem() ? { text: `${positionState().text} ${t(screenProblem())}`, isFine: false } : positionState();
   const unreachable = unreachableText(watch.unreachable);
   const isFine = position.isFine && !unreachable && watch.would_tell.length > 0 && watch.state === "active";
-  return { text: [whoIsTold(watch.would_tell), unreachable, position.text].filter(Boolean).join(" "), isFine };
+  // "You can lock your phone" would reassure a walker whom nobody would look for.
+  const advice = !watch.would_tell.length && position.text === t("state_time") ? "" : position.text;
+  return { told: whoIsTold(watch.would_tell), text: `${unreachable} ${advice}`.trim(), isFine };
 }

@@ -108,6 +108,16 @@ export function ago(moment) {
   return passed < 120 ? t("minutes_ago", { n: number(passed) }) : t("hours_ago", { n: number(Math.floor(passed / 60)) });
 }
 
+/** Format the time until a moment, such as "in 46 min". @param {string} moment */
+export function fromNow(moment) {
+  const left = (Date.parse(moment) - now()) / 60000;
+  if (left <= 0) {
+    return ago(moment);
+  }
+  const format = new Intl.RelativeTimeFormat(locale, { style: "short" });
+  return left < 120 ? format.format(Math.max(1, Math.round(left)), "minute") : format.format(Math.round(left / 60), "hour");
+}
+
 /**
  * Return a function that formats an hour of the week with the options `form`. Hour 0 is the start of Monday.
  * @param {Intl.DateTimeFormatOptions} form

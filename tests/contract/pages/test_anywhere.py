@@ -71,6 +71,7 @@ async def test_a_timer_far_from_any_map_runs_out(town: Town, phone: Phone, other
     for minutes in (22, 28):
         sweep(town, minutes)
     await wake(walker.page)
+    await expect(walker.page.locator("#way-to")).to_have_text("Your timer has run out")
     await walker.page.locator("#alert-open").click()
     await expect(walker.page.get_by_role("link", name="Call 000")).to_be_visible()
     await walker.check("timer-5-alarm")

@@ -66,8 +66,8 @@ async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone:
     await page.get_by_label("No, keep the screen on").check()
     await phone.tap("Start")
     state = page.locator("#watch-state")
-    await expect(state).to_contain_text("Nobody would be alerted")
-    await expect(page.get_by_role("link", name="Add a contact")).to_be_visible()
+    await expect(state).to_contain_text("Waiting for Mia to agree. Until then, nobody")
+    await expect(page.get_by_role("link", name="Add a contact")).to_be_hidden()
     await phone.check("first-5-walking")
 
     phone.walker.person = str(

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from zoneinfo import ZoneInfo
 
 import pytest
 from playwright.async_api import expect
@@ -89,3 +90,22 @@ async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> N
         -77.031
     )
     assert of_watch(town, phone, "deviation_m") is None
+
+
+async def test_offline_the_deadline_stays_and_more_time_is_queued(town: Town, phone: Phone) -> None:
+    page = phone.page
+    await set_out(town, phone, "time")
+    due = of_watch(town, phone, "expected_at")
+    shown = f"{due.astimezone(ZoneInfo('Asia/Kolkata')):%H:%M}"
+    await page.evaluate("navigator.serviceWorker.ready.then(() => null)")
+    await page.context.set_offline(True)
+    await page.reload()
+    await expect(page.locator("#watch-times")).to_contain_text(shown)
+    await phone.tap("+10 min")
+    await expect(page.get_by_text("has not reached us yet")).to_be_visible()
+    await expect(page.locator("#watch-times")).to_contain_text(shown)
+    await phone.check("offline-3-more-time")
+    async with page.expect_response("**/extend_watch"):
+        await page.context.set_offline(False)
+    await expect(page.get_by_text("has not reached us yet")).to_be_hidden()
+    assert round((of_watch(town, phone, "expected_at") - due).total_seconds() / 60) == 10

@@ -1,0 +1,30 @@
+// @ts-check
+// The headline of a running watch: the time at which the walker is checked on.
+
+import { byId, say } from "./dom.js";
+import { recall } from "./preferences.js";
+import { tracking } from "./tracking.js";
+import { clock, fromNow, t } from "./words.js";
+
+/** Return the last deadline that the server has confirmed, also after a reload without a network. @returns {string | null} */
+export function deadline() {
+  const { walk, watch } = tracking;
+  if (watch) {
+    return watch.arrival_due_at ?? watch.expected_at;
+  }
+  const stored = recall("deadline");
+  return walk && stored?.journey_id === walk.journey_id ? stored.at : null;
+}
+
+export function drawDeadline() {
+  const { watch, queuedDeadline } = tracking;
+  const at = deadline();
+  const isExcused = watch?.reason === "alert_closed" && Date.parse(watch.arrival_due_at) <= Date.parse(watch.state_since);
+  byId("deadline").hidden = watch ? watch.state === "alarm" && !watch.isSilent : !at;
+  byId("watch-times").hidden = !at || isExcused;
+  if (at) {
+    say(byId("deadline-time"), clock(at));
+    say(byId("deadline-left"), fromNow(at));
+  }
+  say(byId("deadline-queued"), queuedDeadline && t("time_not_sent", { time: clock(queuedDeadline) }));
+}
