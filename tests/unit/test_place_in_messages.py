@@ -29,7 +29,7 @@ def test_the_start_of_a_walk_is_not_given_as_her_position() -> None:
         "destination": "Ogden Street NW, Washington",
     }
     since = "no position since leaving Monroe Street NW near 13th Street at"
-    assert phrases.where(start, "en") == f"{since} 19:40, heading for Ogden Street NW"
+    assert phrases.where(start, "en") == f"{since} 19:40, destination: Ogden Street NW"
     assert phrases.when(start, "en", is_spoken=True).endswith(f"{since} 7:40 PM")
 
 

@@ -38,8 +38,7 @@ export async function withCallingCode(text) {
 }
 
 /**
- * Show a hint below the input with the number as it will be completed, so that the person notices if a foreign number gets the wrong
- * calling code.
+ * Show a hint below the input with the calling code that will be added, so that the person notices if a foreign number gets the wrong one.
  * @param {HTMLInputElement} input
  */
 export function showCallingCode(input) {
@@ -49,6 +48,6 @@ export function showCallingCode(input) {
   input.form?.addEventListener("reset", () => say(hint, ""));
   input.addEventListener("input", async () => {
     const number = await withCallingCode(input.value);
-    say(hint, number.startsWith("+") && !input.value.includes("+") ? t("local_number_hint", { number }) : "");
+    say(hint, number.startsWith("+") && !input.value.includes("+") ? t("local_number_hint", { code: number.split(" ")[0] }) : "");
   });
 }

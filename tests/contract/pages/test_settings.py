@@ -141,7 +141,7 @@ async def test_sign_up_accepts_a_phone_number_without_a_country_code(
     dialog = page.get_by_role("dialog")
     await dialog.get_by_role("button", name="New account").click()
     await dialog.get_by_label("Phone number or e-mail").fill(typed)
-    await expect(dialog).to_contain_text("We will use +")
+    await expect(dialog).to_contain_text("We will use the country code +")
     await dialog.get_by_role("button", name="Send me a code").click()
     await expect(dialog.get_by_label("Code from the message")).to_be_focused()
     assert town.one(CODE_SENT, stored)
