@@ -33,6 +33,8 @@ let asked = null;
 /** @returns {string} The IANA name of the time zone to which this device is set. */
 export const phoneTimeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
+export const knownCities = () => cities;
+
 /** @param {City} city */
 export const centreOf = (city) => ({ lon: city.centre[0], lat: city.centre[1] });
 

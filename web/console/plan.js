@@ -3,10 +3,12 @@
 
 import { onPerson, signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
-import { centreOf, currentCity, refreshLocalFacts } from "./city.js";
+import { centreOf, currentCity } from "./city.js";
+import { isUnmapped, showCity } from "./coverage.js";
 import { buttonById, byId, inputById, make, say } from "./dom.js";
 import { knownContacts } from "./emergency.js";
 import { refreshHelp } from "./help.js";
+import { MODES, mode, showMode, timeAndNote } from "./modes.js";
 import { PlaceField } from "./places.js";
 import { lastFix, whereAmI } from "./position.js";
 import { preference, recall, setPreference } from "./preferences.js";
@@ -14,13 +16,13 @@ import { isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js"
 import { scene } from "./scene.js";
 import { askForScreen } from "./screen.js";
 import { mayStart, startWalk } from "./start-walk.js";
-import { askForTime, USUAL_MINUTES } from "./time-form.js";
+import { askForTime } from "./time-form.js";
 import { tracking } from "./tracking.js";
 import { unreachableText } from "./unreachable.js";
 import { cards, facts, findWalks, mapLines, steps } from "./walks.js";
 import { inMinutes, minutesAllowed } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
-import { whoIsTold } from "./watch-state.js";
+import { invitedNames, whoIsTold } from "./watch-state.js";
 import { Week } from "./week.js";
 import { clock, reason, t } from "./words.js";
 
@@ -51,7 +53,7 @@ let isSignedIn = false;
 let shownPlaces = "";
 
 /** @returns {{lon: number, lat: number} | undefined} */
-const near = () => from.place ?? lastFix() ?? (city && centreOf(city));
+const near = () => from.place ?? (isUnmapped ? null : lastFix()) ?? (city && centreOf(city));
 // If the "From" field is empty, routes start at the walker's current position.
 const from = new PlaceField("from", { near, onplace: () => replan() });
 const to = new PlaceField("to", { near, onplace: () => changeDestination() });
@@ -72,7 +74,7 @@ function replan(pause = 0) {
   request?.abort();
   say(byId("plan-trouble"), "");
   drawPlaces();
-  if (to.place) {
+  if (to.place && mode === "walk") {
     byId("ended").hidden = true;
     byId("plan").setAttribute("aria-busy", "true");
     buttonById("start").disabled = true;
@@ -107,7 +109,9 @@ async function search(destination, failures = 0) {
     if (failures === 0) {
       showWalks(null);
     }
-    say(byId("plan-trouble"), reason(error));
+    const needsStart = isUnmapped && !from.place && !error.isPassing;
+    origin = needsStart ? null : origin;
+    say(byId("plan-trouble"), needsStart ? t("start_unmapped") : reason(error));
     // After a 429, retries would only use up more of the walker's rate limit.
     if (error.isPassing && error.status !== 429 && failures < RETRY_PAUSES_MS.length) {
       timer = setTimeout(search, RETRY_PAUSES_MS[failures] * (1 + Math.random() / 2), destination, failures + 1);
@@ -121,8 +125,9 @@ function showWalks(found) {
   answer = found;
   byId("plan").removeAttribute("aria-busy");
   buttonById("start").disabled = false;
-  byId("found").hidden = byId("go").hidden = byId("directions").hidden = !answer;
-  byId("timer").hidden = Boolean(answer);
+  byId("found").hidden = byId("directions").hidden = !answer;
+  byId("more").hidden = mode === "timer";
+  byId("go").hidden = !answer && mode === "walk";
   if (!answer) {
     expand(false);
   }
@@ -165,13 +170,23 @@ function changeDeadline() {
   });
 }
 
-/** Say so if there is no map of the place where she is, or of any place. */
-export async function drawCoverage() {
-  const here = lastFix();
-  const [facts, nearest] = await Promise.all([refreshLocalFacts(), currentCity()]);
-  if (here === lastFix()) {
-    byId("unmapped").hidden = !facts || (here ? facts.is_mapped : Boolean(nearest));
+/** @param {import("./modes.js").Mode} chosenMode */
+export function chooseMode(chosenMode) {
+  if (chosenMode !== mode) {
+    showMode(chosenMode);
+    showWalks(null);
+    replan();
   }
+}
+
+/** Show a city and start from its centre, so that one tap on the map finds a walk. @param {import("./city.js").City} chosenCity */
+export function chooseCity(chosenCity) {
+  city = chosenCity;
+  to.set(null);
+  origin = { ...centreOf(city), name: t("city_centre", { city: city.display_name }) };
+  from.set(origin);
+  week.in(city.time_zone);
+  showCity(city);
 }
 
 function drawScene() {
@@ -195,7 +210,7 @@ function drawPlaces() {
   }
   byId("saved").hidden = Boolean(to.place) || !places.length;
   byId("clear").hidden = !to.place;
-  byId("save-home").hidden = !to.place || places.some(isHome);
+  byId("save-home").hidden = !to.place || mode === "timer" || places.some(isHome);
 }
 
 function drawWatch() {
@@ -204,7 +219,7 @@ function drawWatch() {
   say(byId("plan-told"), isSignedIn && contacts ? whoIsTold(contacts) : "");
   byId("plan-told").className = isAlone ? "urgent" : "";
   say(byId("plan-unreachable"), unreachableText(recall("unreachable")));
-  byId("plan-invite").hidden = !isAlone;
+  byId("plan-invite").hidden = !isAlone || invitedNames().length > 0;
   byId("arrival-choice").hidden = isAlone;
   say(byId("plan-watch-by"), isSignedIn && watchBy ? t(`by_${watchBy}_short`) : "");
 }
@@ -226,9 +241,10 @@ function leavePlanner() {
   from.set(null);
   to.set(null);
   week.toNow();
+  chooseMode("walk");
 }
 
-async function start() {
+async function startOnRoute() {
   askForScreen();
   const plan = {
     feature: answer.features[chosen],
@@ -244,33 +260,20 @@ async function start() {
   }
 }
 
-/** Return a copy of the planner's checkbox "Tell my contacts when I arrive", for a form that hides it. */
-function arrivalChoice() {
-  const onchange = () => inputById("tell-arrival").click();
-  const input = make("input", { type: "checkbox", checked: inputById("tell-arrival").checked, onchange });
-  return make("label", { class: "choice" }, input, make("span", {}, t("tell_arrival")));
-}
-
-/** Start a timer or a ride. Neither needs a route, a destination or a position. @param {boolean} isRide */
-async function startByTime(isRide) {
-  if (!(await mayStart())) {
-    return;
-  }
-  const form = {
-    title: t(isRide ? "ride_title" : "timer_title"),
-    why: `${unreachableText(recall("unreachable"))} ${t("timer_why")}`.trim(),
-    label: t("start"),
-    minutes: USUAL_MINUTES,
-    note: "",
-    more: knownContacts()?.length === 0 ? undefined : arrivalChoice(),
-  };
-  const hasStarted = await askForTime(form, async (minutes, note) => {
-    const here = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI(TIMER_FIX_MS));
-    await startWalk({ from: here, to: chosenEnd(), minutes, isRide, note, checkInEvery: isRide ? inputById("check-in-every").value : "" });
-  });
-  if (hasStarted) {
+/** Start a timer or a ride. Neither needs a route, a destination or a position. @param {{minutes: number, note: string}} form */
+async function startByTime(form) {
+  const isRide = mode === "ride";
+  if (await mayStart()) {
+    const here = lastFix(FRESH_FIX_MS) ?? (await whereAmI(TIMER_FIX_MS));
+    const ride = isRide && { to: chosenEnd(), isRide, checkInEvery: inputById("check-in-every").value };
+    await startWalk({ ...form, from: here, to: null, ...ride });
     leavePlanner();
   }
+}
+
+function start() {
+  const form = timeAndNote();
+  return form ? startByTime(form) : startOnRoute();
 }
 
 /**
@@ -279,6 +282,7 @@ async function startByTime(isRide) {
  * @param {{lon: number, lat: number, name?: string}} end
  */
 export function planTrip(begin, end) {
+  chooseMode("walk");
   if (begin) {
     from.setPoint(begin);
   }
@@ -295,8 +299,10 @@ export function planTrip(begin, end) {
  */
 export function pickOnMap(at) {
   // Ignore taps once routes are shown, so that a stray tap does not replace the destination.
-  if (!answer) {
+  if (mode === "walk" && !answer) {
     (to.place && !origin ? from : to).setPoint(at);
+  } else if (mode === "ride" && !to.place) {
+    to.setPoint(at);
   }
 }
 
@@ -329,8 +335,9 @@ export async function beginPlan() {
     replan();
   };
   onPress("start", start);
-  onPress("timer", () => startByTime(false));
-  onPress("plan-ride", () => startByTime(true));
+  for (const name of MODES) {
+    byId(`mode-${name}`).onclick = () => chooseMode(name);
+  }
   onPress("plan-time", changeDeadline);
   onPress("plan-watch-by", () => chooseWatch(t("done")).then(drawWatch));
   onPress("save-home", async () => {
@@ -356,7 +363,6 @@ export async function beginPlan() {
   } else if (!navigator.onLine) {
     say(byId("plan-trouble"), t("no_connection"));
   }
-  await drawCoverage();
 }
 
 /** Show the planner again after a walk. */

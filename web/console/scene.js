@@ -13,8 +13,8 @@ const ZOOM = 16;
 
 /** @type {any} */
 let map = null;
-/** @type {{lines: object[], from: Mark, to: Mark, here: Mark, hour: number | null, view: number[][] | null}} */
-const state = { lines: [], from: null, to: null, here: null, hour: null, view: null };
+/** @type {{lines: object[], from: Mark, to: Mark, here: Mark, hour: number | null, view: number[][] | null, zoom: number}} */
+const state = { lines: [], from: null, to: null, here: null, hour: null, view: null, zoom: ZOOM };
 
 /** Return the map's padding, which keeps routes clear of the bottom panel (#sheet), its buttons and the panel with the next turn. */
 function padding() {
@@ -54,15 +54,15 @@ export const scene = {
   },
 
   /** Move and zoom the map so that all these [lon, lat] points are visible. @param {number[][]} view */
-  fit(view) {
-    state.view = view;
-    map?.show(view, { padding: padding(), zoom: ZOOM });
+  fit(view, zoom = ZOOM) {
+    Object.assign(state, { view, zoom });
+    map?.show(view, { padding: padding(), zoom });
   },
 
   /** Fit the map to the points of the last `fit` again. Call this after the bottom panel has changed its height. */
   refit() {
     if (state.view) {
-      scene.fit(state.view);
+      scene.fit(state.view, state.zoom);
     }
   },
 
@@ -79,7 +79,7 @@ export const scene = {
       scene.setHour(state.hour);
     }
     if (state.view) {
-      map?.show(state.view, { padding: padding(), zoom: ZOOM, isInstant: true });
+      map?.show(state.view, { padding: padding(), zoom: state.zoom, isInstant: true });
     }
   },
 };

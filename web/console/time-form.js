@@ -12,14 +12,14 @@ const STEP_MINUTES = 5;
 const NOTE_LENGTH = 200;
 
 /** @param {string} note */
-function noteField(note) {
+export function noteField(note) {
   const input = make("input", { value: note, maxlength: NOTE_LENGTH, autocomplete: "off", placeholder: t("note_example") });
   return { label: make("label", {}, make("span", {}, t("note_label")), input), read: () => input.value.trim() };
 }
 
-/** @param {number} minutes */
-function minutesField(minutes) {
-  const input = make("input", { id: "minutes", type: "number", inputmode: "numeric", min: 1, max: MOST_MINUTES, value: minutes });
+/** @param {number} minutes @param {string} id */
+export function minutesField(minutes, id) {
+  const input = make("input", { id, type: "number", inputmode: "numeric", min: 1, max: MOST_MINUTES, value: minutes });
   const due = make("p", { class: "due", role: "status" });
   const isValid = () => input.valueAsNumber >= 1 && input.valueAsNumber <= MOST_MINUTES;
   const draw = () => say(due, isValid() ? t("asks_at", { time: clock(inMinutes(input.valueAsNumber)) }) : "");
@@ -47,17 +47,17 @@ function minutesField(minutes) {
     input,
     stepButton("time_later", "+", STEP_MINUTES),
   );
-  return { elements: [make("label", { for: "minutes" }, make("span", {}, t("time_minutes"))), stepper, due], read };
+  return { elements: [make("label", { for: id }, make("span", {}, t("time_minutes"))), stepper, due], read, draw };
 }
 
 /**
  * Ask in how many minutes she is to be checked on, and pass the answer to `action`. Resolves to whether that succeeded.
- * @param {{title: string, why?: string, label: string, minutes: number, note?: string, more?: Node}} form It has a field for a note if `note` is given.
+ * @param {{title: string, why?: string, label: string, minutes: number, note?: string}} form It has a field for a note if `note` is given.
  * @param {(minutes: number, note: string) => unknown} action
  */
-export async function askForTime({ title, why, label, minutes, note, more }, action) {
-  const [time, text] = [minutesField(Math.ceil(minutes)), note === undefined ? null : noteField(note)];
-  const content = [why ? make("p", { class: "soft" }, why) : null, ...time.elements, text?.label, more];
+export async function askForTime({ title, why, label, minutes, note }, action) {
+  const [time, text] = [minutesField(Math.ceil(minutes), "minutes"), note === undefined ? null : noteField(note)];
+  const content = [why ? make("p", { class: "soft" }, why) : null, ...time.elements, text?.label];
   const submit = async () => {
     await action(time.read(), text?.read() ?? "");
     return true;

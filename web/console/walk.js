@@ -3,6 +3,7 @@
 
 import { rpc } from "./call.js";
 import { currentCity } from "./city.js";
+import { drawCoverage, isUnmapped, showCity } from "./coverage.js";
 import { showDialog } from "./dialog.js";
 import { byId, say } from "./dom.js";
 import { begin } from "./frame.js";
@@ -10,7 +11,7 @@ import { callForHelp } from "./help.js";
 import { beginNavigation, followWalker, proposeDestination } from "./navigation.js";
 import { showHelpNearby } from "./nearby.js";
 import { outbox } from "./outbox.js";
-import { beginPlan, drawCoverage, pickOnMap, planTrip, resumePlan } from "./plan.js";
+import { beginPlan, chooseCity, chooseMode, pickOnMap, planTrip, resumePlan } from "./plan.js";
 import { lastFix, whereAmI } from "./position.js";
 import { scene } from "./scene.js";
 import { read } from "./store.js";
@@ -18,12 +19,14 @@ import { onTracking, tracking } from "./tracking.js";
 import { clock, t } from "./words.js";
 
 const PAIR = "(-?\\d+(?:\\.\\d+)?),(-?\\d+(?:\\.\\d+)?)";
+/** The cities are offered after this long without a position, because the browser's question may stay unanswered. */
+const LOCATING_MS = 2000;
 
 let wasWalking = false;
 
 /**
  * Act on the URL's fragment, which browsers never send to a server. `#lon,lat/lon,lat` plans a route between two points,
- * `#to=lon,lat&name=...` proposes a destination, and `#sos` offers to send an SOS.
+ * `#to=lon,lat&name=...` proposes a destination, `#timer` opens the timer, and `#sos` offers to send an SOS.
  */
 async function followLink() {
   const fragment = location.hash.slice(1);
@@ -40,6 +43,9 @@ async function followLink() {
     } else {
       planTrip(null, place);
     }
+  } else if (fragment === "timer") {
+    history.replaceState(null, "", "/walk");
+    chooseMode("timer");
   } else if (fragment === "sos") {
     history.replaceState(null, "", "/walk");
     // Ask the walker to confirm, because any website can link to #sos.
@@ -86,10 +92,21 @@ function drawSheet() {
 
 /** @param {boolean} moves Whether to move the map to the walker's position even if it already shows something else. */
 async function showWalker(moves) {
+  const slow = setTimeout(drawCoverage, LOCATING_MS, chooseCity);
   const here = lastFix(10000) ?? (await whereAmI());
+  clearTimeout(slow);
   scene.setHere(here);
-  drawCoverage();
-  if (here && (moves || !scene.hasView)) {
+  if (here && moves) {
+    scene.fit([[here.lon, here.lat]]);
+  }
+  await drawCoverage(chooseCity);
+  const nearest = await currentCity();
+  if (!here || scene.hasView) {
+    return;
+  }
+  if (isUnmapped && nearest) {
+    showCity(nearest);
+  } else {
     scene.fit([[here.lon, here.lat]]);
   }
 }

@@ -13,7 +13,7 @@ from tests.support.walks import Walk
 
 START, HOME = (-77.034, 38.9), (-77.027, 38.907)
 SOS = "SOS: alert my contacts"
-TIMER = "Check on me in 20 minutes"
+TIMER = "Timer"
 DISTANCE = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
 WALKERS_LOCKED = """(
     select count(core.lock_walker(w.user_id))

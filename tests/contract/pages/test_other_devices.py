@@ -79,11 +79,10 @@ async def test_starting_another_walk_asks_about_the_first(town: Town, phone: Pho
     town.call("start_journey", phone.walker, **first, from_lon=START[0], from_lat=START[1])
     town.call("watch_journey", phone.walker, **first)
     await phone.tap(TIMER)
+    await phone.tap("Start")
     await expect(phone.page.get_by_role("dialog")).to_contain_text("still watching another walk")
     await phone.check("second-1-question")
     await phone.tap("End it and start anew")
-    await phone.page.get_by_label("Minutes from now").wait_for()
-    await phone.tap("Start")
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     states = "array_agg(state order by starts_at)"
     await asyncio.to_thread(

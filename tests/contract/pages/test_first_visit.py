@@ -1,0 +1,76 @@
+"""Browser tests of how the console opens: far from its maps, from a link, and with large text."""
+
+import pytest
+from playwright.async_api import expect
+
+from tests.contract.pages.steps import ALARM_LINK, SOS, TIMER, of_watch, set_out, sweep, wake
+from tests.support.console import Phone, is_in_reach
+from tests.support.served_town import Town, sign_up, somebody_agrees
+
+LISBON = (-9.139, 38.722)
+
+
+@pytest.mark.parametrize("position", [LISBON, None], ids=["lisbon", "denied"])
+async def test_a_visitor_is_offered_the_cities(town: Town, phone: Phone, position) -> None:
+    page = phone.page
+    somebody_agrees(town, phone.walker)
+    await (phone.move(*position) if position else page.context.grant_permissions([]))
+    await phone.sign_in()
+    await phone.tap(town.call("cities", phone.walker)[0]["display_name"])
+    await phone.check("visitor-1-city")
+    await page.get_by_role("combobox", name="To").fill("8th Street")
+    await page.get_by_role("option").first.click()
+    await expect(page.get_by_role("radio").first).to_be_visible()
+
+    await phone.tap(TIMER)
+    await phone.tap("Start")
+    await expect(page.locator("#watch-times")).to_contain_text("in 20 min")
+    (timer,) = town.call("my_journeys", phone.walker)
+    places = (timer["from_lon"], timer["from_lat"]), timer["to_lon"]
+    assert places == (position or (0, 0), None), "an alarm must not name a city that she browsed"
+
+
+async def test_a_link_leads_through_the_sign_in_to_a_timer(town: Town, phone: Phone) -> None:
+    await phone.page.goto(f"{phone.url}/walk#timer")
+    await phone.tap("Start")
+    await sign_up(town, phone.page)
+    await phone.tap("Go without a contact")
+    await expect(phone.page.get_by_role("heading", name="Your timer is running")).to_be_visible()
+
+
+async def test_an_evening_is_accessible_with_text_at_200_percent(town: Town, phone: Phone) -> None:
+    page = phone.page
+    number = await set_out(town, phone, "time")
+    browser = await page.context.new_cdp_session(page)
+    await browser.send("Page.setFontSizes", {"fontSizes": {"standard": 32}})
+
+    async def check(step: str, selector: str) -> None:
+        await page.locator(selector).first.wait_for()
+        await phone.check(f"large-{step}")
+
+    await page.reload()
+    await check("walk", "#watch-told")
+    for selector in ("#deadline-time", "#longer", "#watch-told", "#arrived"):
+        assert await is_in_reach(page.locator(selector)), selector
+    sweep(town, 28)
+    await wake(page)
+    await check("warning", "#warning")
+    await phone.button("Not yet").click()
+    journey = {"journey_id": str(of_watch(town, phone, "journey_id"))}
+    await page.goto(town.call("share_journey", phone.walker, **journey)["link"])
+    await check("watch", "#place")
+    town.call("end_journey", phone.walker, **journey)
+    for name, selector in (("contacts", "#people li"), ("settings", "#export"), ("report", "form")):
+        await page.goto(f"{phone.url}/{name}")
+        await check(name, selector)
+    await page.goto(f"{phone.url}/walk")
+    for name in ("Home", "Ride", TIMER):
+        await phone.button(name).click()
+        await check(name.lower(), "#start")
+    await page.evaluate("localStorage['saferoute.countdown'] = 0")
+    await phone.tap(SOS)
+    await check("sos", "#help-safe")
+    await page.goto(town.one(ALARM_LINK, number))
+    await check("alert", "#care")
+    await page.goto(town.invite(phone.walker)[0])
+    await check("invitation", "#accept")
