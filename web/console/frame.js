@@ -26,7 +26,18 @@ export { reason } from "./words.js";
  * make a slow phone respond late to the first taps.
  */
 const WORKER_AFTER_MS = 3000;
-const PERSONAL_COPIES = ["askedForContact", "contacts", "deadline", "hasCode", "invited", "places", "showRoute", "unreachable", "unusedTracker", "watchBy"];
+const PERSONAL_COPIES = [
+  "askedForContact",
+  "contacts",
+  "deadline",
+  "hasCode",
+  "invited",
+  "places",
+  "showRoute",
+  "unreachable",
+  "unusedTracker",
+  "watchBy",
+];
 
 /** Sign out without asking, and remove the person's data from this browser. */
 export async function signOutNow() {

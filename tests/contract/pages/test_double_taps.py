@@ -98,7 +98,8 @@ async def test_planning_and_walking(town: Town, phone: Phone, hand: ShakyHand) -
     await hand.tap("Sign out", "Keep walking", "I’ve arrived", "Keep walking", until="#turn")
     assert (of_watch(town, phone, "array_agg(state)"), alerts(town, phone)) == (["active"], [])
     await hand.tap("More", "End the walk", TIMER, "Start", "I’m home", until=DIALOG)
-    await hand.tap("End the walk anyway", until="#ended")
+    await hand.tap("End the walk anyway", TIMER, "Start", until="#watch-times")
+    await hand.tap("Sign out", "End the walk and sign out", until="#account:text('Sign in')")
     assert hand.untapped == set()
 
 
@@ -142,10 +143,8 @@ async def test_the_pages_of_a_contact(town: Town, phone: Phone, hand: ShakyHand)
 
 async def test_the_page_of_a_warning(town: Town, phone: Phone, hand: ShakyHand) -> None:
     await fall_asleep(town, phone, "arrival_due", 28)
-    await hand.tap("I need more time", "I’m OK", "I need help", until="#safe")
-    assert alerts(town, phone) == ["active"]
-    await hand.tap("I am safe", until=".banner.good")
-    assert alerts(town, phone) == ["resolved"]
+    await hand.tap("I need more time", "I’m OK", "I need help", until=".banner.alarm")
+    assert (of_watch(town, phone, "ended_at"), alerts(town, phone)) == (None, ["active"])
 
 
 async def test_sos_works_at_once_after_another_tap(town: Town, phone: Phone) -> None:

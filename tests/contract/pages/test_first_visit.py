@@ -67,6 +67,7 @@ async def test_an_evening_is_accessible_with_text_at_200_percent(town: Town, pho
     for name in ("Home", "Ride", TIMER):
         await phone.button(name).click()
         await check(name.lower(), "#start")
+        assert await is_in_reach(phone.button("Start"))
     await page.evaluate("localStorage['saferoute.countdown'] = 0")
     await phone.tap(SOS)
     await check("sos", "#help-safe")
