@@ -146,6 +146,7 @@ class Walk(TypedDict):
     start: list[float] | None
     destination: list[float] | None
     route: list[list[float]] | None
+    is_riding: NotRequired[bool]
 
 
 class FirstWalk(TypedDict):
@@ -153,6 +154,7 @@ class FirstWalk(TypedDict):
     start: list[float] | None
     destination: list[float] | None
     route: list[list[float]] | None
+    is_riding: NotRequired[bool]
 
 
 class PathItem(TypedDict):
@@ -1075,6 +1077,7 @@ class Watch(TypedDict):
 class Content(TypedDict):
     alert_id: NotRequired[str]
     battery_pct: NotRequired[float]
+    device_id: NotRequired[str]
     geofence_id: NotRequired[str]
     kind: NotRequired[Literal["arrive", "leave", "enter", "risk"]]
     name: NotRequired[str | None]
@@ -1268,6 +1271,11 @@ class ContactInvitationArguments(TypedDict):
     token: str
 
 
+class ContinueWalkArguments(TypedDict):
+    journey_id: str
+    device_id: str
+
+
 class CrimesNearArguments(TypedDict):
     lon: float
     lat: float
@@ -1385,6 +1393,7 @@ class MyWatchArguments(TypedDict):
 
 class MyWatchAnswer(Watch):
     geofences: list[Geofence]
+    device_id: str | None
     is_far: bool
     needs_code: bool
     told: (
