@@ -68,19 +68,23 @@ async def start_timer(town: Town, phone: Phone) -> None:
     await expect(phone.page.locator("#watch-times")).to_be_visible()
 
 
-async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) -> None:
-    """Walk with a locked phone, let time pass, and open the link in this message."""
+async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) -> str:
+    """Walk with a locked phone, let time pass, and open the link in this message.
+
+    Return her contact's phone number.
+    """
     town.database.execute(
         "insert into core.users (user_id, email, email_verified_at, password_hash, language)"
         " values (%s, %s, now(), '$argon2id$', 'en')",
         [phone.walker.person, f"{phone.walker.person}@mail.example"],
     )
-    await set_out(town, phone, "time")
+    number = await set_out(town, phone, "time")
     await phone.page.goto("about:blank")
     set_out_earlier(town, phone.walker)
     for later in minutes:
         sweep(town, later)
     await phone.page.goto(town.one(WARNING_LINK, phone.walker.person, template))
+    return number
 
 
 async def leave_route(town: Town, phone: Phone) -> tuple[float, float]:

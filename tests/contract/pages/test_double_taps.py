@@ -1,4 +1,4 @@
-"""Browser tests in which every button is tapped twice, and the second tap must press nothing."""
+"""Browser tests in which buttons are tapped twice, and the second tap must press nothing."""
 
 import uuid
 from dataclasses import dataclass, field
@@ -124,6 +124,17 @@ async def test_the_next_row_of_a_list_stays(town: Town, phone: Phone, hand: Shak
     await phone.page.goto(f"{phone.url}/settings")
     await hand.tap("Remove: Gym", until="main:not(:has-text('Gym'))")
     assert [place["name"] for place in town.call("my_places", phone.walker)] == ["Work"]
+
+
+async def test_her_contacts_and_a_drill(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    settle_in(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await phone.page.goto(f"{phone.url}/contacts")
+    await hand.tap("Remove: Mum", "Not now", "Send a test alert", until="#help-safe")
+    await hand.tap("I am safe", until="#help[data-state=resolved]")
+    await hand.tap("Close", "Send the invitation", "Remove: Mum", "Remove", until="#nobody")
+    assert (alerts(town, phone), hand.untapped) == (["resolved"], {"Help nearby"})
 
 
 async def test_the_pages_of_a_contact(town: Town, phone: Phone, hand: ShakyHand) -> None:

@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import ALARM_LINK, SOS, TIMER, of_watch, set_out, sweep, wake
+from tests.contract.pages.steps import ALARM_LINK, SOS, TIMER, fall_asleep, of_watch
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, sign_up, somebody_agrees
 
@@ -40,7 +40,7 @@ async def test_a_link_leads_through_the_sign_in_to_a_timer(town: Town, phone: Ph
 
 async def test_an_evening_is_accessible_with_text_at_200_percent(town: Town, phone: Phone) -> None:
     page = phone.page
-    number = await set_out(town, phone, "time")
+    number = await fall_asleep(town, phone, "arrival_due", 28)
     browser = await page.context.new_cdp_session(page)
     await browser.send("Page.setFontSizes", {"fontSizes": {"standard": 32}})
 
@@ -49,18 +49,25 @@ async def test_an_evening_is_accessible_with_text_at_200_percent(town: Town, pho
         await phone.check(f"large-{step}")
 
     await page.reload()
+    await check("check-in", "#more_time")
+    await page.goto(f"{phone.url}/walk")
+    await check("warning", "#warning")
+    await phone.tap("Not yet")
+    await expect(page.locator("#warning")).to_be_hidden()
     await check("walk", "#watch-told")
     for selector in ("#deadline-time", "#longer", "#watch-told", "#arrived"):
         assert await is_in_reach(page.locator(selector)), selector
-    sweep(town, 28)
-    await wake(page)
-    await check("warning", "#warning")
-    await phone.button("Not yet").click()
     journey = {"journey_id": str(of_watch(town, phone, "journey_id"))}
     await page.goto(town.call("share_journey", phone.walker, **journey)["link"])
     await check("watch", "#place")
     town.call("end_journey", phone.walker, **journey)
-    for name, selector in (("contacts", "#people li"), ("settings", "#export"), ("report", "form")):
+    pages = {
+        "contacts": "#people li",
+        "settings": "#export",
+        "safety": "#end-all",
+        "report": "form",
+    }
+    for name, selector in pages.items():
         await page.goto(f"{phone.url}/{name}")
         await check(name, selector)
     await page.goto(f"{phone.url}/walk")
