@@ -84,6 +84,8 @@ def losses(left_alone: Any, held: Any, path: str = "") -> list[str]:
     if held is None:
         return [f"{path} is gone"]
     if isinstance(left_alone, dict):
+        if held.get("first_walk"):  # The alarm of a later walk has moved hers to this field.
+            held = held | {"walk": held["first_walk"]}
         return [
             loss
             for key, value in left_alone.items()
