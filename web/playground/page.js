@@ -74,12 +74,9 @@ async function poll(path, show, pauseMs) {
 }
 
 for (const button of buttons) {
-  button.onclick = (event) => {
-    // The second click of a double click could land on the next stage's button.
-    if (event.detail < 2) {
-      byId("headline").focus();
-      load(`/play/${button.value}`, showStory, "POST");
-    }
+  button.onclick = () => {
+    byId("headline").focus();
+    load(`/play/${button.value}`, showStory, "POST");
   };
 }
 poll("/play", showStory, STORY_MS);

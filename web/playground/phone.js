@@ -9,7 +9,9 @@ const isAlarm = (link) => new URL(link).pathname === "/alert";
 
 /** Show the friend's page for this link, or the messages if there is no link. @param {string} [link] */
 function open(link) {
-  const frames = link ? [make("iframe", { title: "The page that Sam’s link opens", src: `/alert${new URL(link).hash}` })] : [];
+  // The page links to maps of other sites, which cannot be shown in the frame.
+  const onload = ({ target }) => target.contentDocument?.head.append(make("base", { target: "_blank" }));
+  const frames = link ? [make("iframe", { title: "The page that Sam’s link opens", src: `/alert${new URL(link).hash}`, onload })] : [];
   byId("friend").replaceChildren(...frames);
   byId("friend").hidden = byId("back").hidden = !link;
   byId("inbox").hidden = Boolean(link);
