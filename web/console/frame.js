@@ -52,9 +52,7 @@ export async function signOutNow() {
   for (const key of PERSONAL_COPIES) {
     remember(key, null);
   }
-  if (byId("help")) {
-    forgetAlert();
-  }
+  forgetAlert();
   await announcePerson();
 }
 
@@ -106,14 +104,11 @@ export function begin() {
   if (byId("walk-bar")) {
     onTracking(drawWalkBar);
   }
-  // Skip these features on the operators' page, which has no SOS button and tracks no walk.
-  if (byId("help")) {
-    beginHelp();
-    beginWarnings();
-    beginTracking();
-    beginEndWalk();
-    prepareSound();
-  }
+  beginHelp();
+  beginWarnings();
+  beginTracking();
+  beginEndWalk();
+  prepareSound();
   keepTrying();
   setTimeout(async () => {
     await registerWorker()?.catch(() => null);
