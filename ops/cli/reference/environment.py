@@ -27,7 +27,10 @@ SUBJECTS = {
         *("replicator", "worker_password", "max_re", "lag_tolerant", "pooler"),
         *("admin_url", "admin_user", "own_servers"),
     ),
-    "API and live gateway": ("api", "live", "admin", "gateway", "drain", "otlp", "processes"),
+    "API and live gateway": (
+        *("api", "live", "admin", "gateway", "drain", "otlp", "processes"),
+        "playground",
+    ),
     "Accounts and tokens": ("issuer", "signing", "session", "oidc", "jw"),
     "Redis and TLS": ("redis", "tls"),
     "Workers": ("worker", "broker"),
