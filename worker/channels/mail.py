@@ -7,7 +7,8 @@ from email.headerregistry import BaseHeader, HeaderRegistry
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime, parseaddr
-from functools import cache
+from functools import cache, lru_cache
+from typing import Any
 from urllib.parse import urlsplit
 
 import idna
@@ -45,14 +46,23 @@ _ENHANCED_CODE = re.compile(rb"[45]\.[0-9]{1,3}\.[0-9]{1,3}(?![.0-9])")
 _LOGIN = "login failed: correct the user, the password and the scheme in the server's address"
 _QUOTA = "the account's quota is used up: wait, or have it raised"
 _SENDER = "the server rejects our sender: check SAFEROUTE_MAIL_FROM, the account, SPF and DKIM"
+_VARYING_HEADERS = ("To", "Subject", "Date", "Message-ID")
 _header_class = cache(HeaderRegistry().__getitem__)
+_constant_header = lru_cache(64)(HeaderRegistry())
 
 
 class _Headers(HeaderRegistry):
-    """Reuses header classes. The standard registry creates two for each header of each e-mail."""
+    """Reuses header classes, and the parsed headers that all e-mails share. The standard registry
+    creates two classes for each header of each e-mail.
+    """
 
     def __getitem__(self, name: str) -> type[BaseHeader]:
         return _header_class(name)
+
+    def __call__(self, name: str, value: Any) -> BaseHeader:
+        if name in _VARYING_HEADERS:
+            return super().__call__(name, value)
+        return _constant_header(name, value)
 
 
 # Encode non-ASCII content, because not every server accepts 8-bit data.

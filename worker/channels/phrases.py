@@ -142,7 +142,7 @@ def _plain(name: str, words: Texts) -> str:
 
     Names keep their accents in a language whose messages need Unicode anyway.
     """
-    if not words["is_gsm"]:
+    if name.isascii() or not words["is_gsm"]:
         return name
     letters = normalize("NFC", name)
     return "".join(each if each in _GSM else normalize("NFD", each)[0] for each in letters)

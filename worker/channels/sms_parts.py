@@ -6,11 +6,12 @@ _GSM = frozenset(
 )
 _GSM_TWO = frozenset("\f^{}\\[~]|€")
 """The extension table of GSM 03.38. Each of these characters counts as two."""
+_ALPHABET = _GSM | _GSM_TWO
 
 
 def is_gsm(text: str) -> bool:
     """Return whether the GSM alphabet has every character of `text`."""
-    return set(text) <= _GSM | _GSM_TWO
+    return _ALPHABET.issuperset(text)
 
 
 def parts_of(text: str) -> int:
@@ -18,7 +19,7 @@ def parts_of(text: str) -> int:
     switches the whole text to UCS-2, which fits fewer characters in a part.
     """
     if is_gsm(text):
-        size, alone, each = len(text) + sum(letter in _GSM_TWO for letter in text), 160, 153
+        size, alone, each = len(text) + sum(map(text.count, _GSM_TWO)), 160, 153
     else:
         size, alone, each = len(text.encode("utf-16-le")) // 2, 70, 67
     return 1 if size <= alone else -(-size // each)

@@ -50,5 +50,7 @@ def shown(
 
 def _line(text: str) -> str:
     """Replace line breaks, control characters and bidirectional overrides with spaces."""
-    kept = (character if character.isprintable() else " " for character in text[:_LONGEST])
-    return " ".join("".join(kept).split())
+    text = text[:_LONGEST]
+    if not text.isprintable():
+        text = "".join(character if character.isprintable() else " " for character in text)
+    return " ".join(text.split())

@@ -12,9 +12,9 @@ Connections are never reused, for three reasons:
 
 import asyncio
 import json
-import logging
 import threading
 from collections.abc import Coroutine, Mapping
+from contextlib import aclosing
 from dataclasses import dataclass
 from typing import Any, TypeVar
 from urllib.parse import urlsplit, urlunsplit
@@ -30,7 +30,7 @@ CONNECT_S = 3.0
 TOTAL_S = 8.0
 """The deadline for a whole request. It must be shorter than a delivery's lease of 10 s."""
 _MOST_BYTES = 256 * 1024
-_AGENT = "safe-route"
+_HEADERS = {"user-agent": "safe-route", "accept": "*/*"}
 # The sending threads bound the connections. One provider that hangs could use up a limit here.
 _CONNECTIONS = httpx.Limits(max_connections=None, max_keepalive_connections=0)
 
@@ -65,17 +65,11 @@ class Outgoing:
 
     def __init__(self, *, allows_loopback: bool = False) -> None:
         """If `allows_loopback` is set, `post_to_endpoint` may post to this machine."""
-        logging.getLogger("httpx").setLevel(logging.WARNING)  # At INFO, httpx logs every URL.
         self._allows_loopback = allows_loopback
         self._loop = uvloop.new_event_loop()
         threading.Thread(target=self._loop.run_forever, name="outgoing", daemon=True).start()
-        self._client = httpx.AsyncClient(
-            timeout=httpx.Timeout(TOTAL_S, connect=CONNECT_S),
-            limits=_CONNECTIONS,
-            follow_redirects=False,
-            trust_env=False,
-            headers={"User-Agent": _AGENT},
-        )
+        # An AsyncClient would cost more CPU, and send one endpoint's cookies to the next.
+        self._transport = httpx.AsyncHTTPTransport(limits=_CONNECTIONS, trust_env=False)
 
     def request(self, method: str, url: str, *, within_s: float = TOTAL_S, **how: Any) -> Answer:
         """Send a request to a provider whose URL comes from our settings. Further keyword arguments
@@ -138,9 +132,18 @@ class Outgoing:
         url: str,
         *,
         keeps_body: bool = True,
+        auth: tuple[str, str] | None = None,
         **how: Any,
     ) -> Answer:
-        async with self._client.stream(method, url, **how) as response:
+        request = httpx.Request(method, url, **how)
+        request.extensions["timeout"] = {"connect": CONNECT_S}
+        for name, value in _HEADERS.items():
+            request.headers.setdefault(name, value)
+        if auth is None and request.url.userinfo:
+            auth = (request.url.username, request.url.password)
+        if auth is not None:
+            request = next(httpx.BasicAuth(*auth).auth_flow(request))
+        async with aclosing(await self._transport.handle_async_request(request)) as response:
             body = b""
             if keeps_body:
                 async for chunk in response.aiter_bytes():
