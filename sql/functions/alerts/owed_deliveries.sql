@@ -29,6 +29,7 @@ decided as materialized (
             when p_alert.state = 'active' and c.due_tier > coalesce(c.tried_tier, 0) and not c.said_safe then 'tier'
             when (c.takes_news and c.is_named or c.stands_in) is not true then null
             when p_alert.ended_at is null and c.known < p_alert.news and not c.said_safe then 'news'
+            when p_alert.state = 'active' and c.takes_news and c.due_tier > c.told_tier and not c.said_safe then 'retry'
             when not (c.was_queued or c.stands_in) or p_alert.is_drill and not c.was_alerted then null
             when c.notice_failures >= case c.channel when 'sms' then 7 else 3 end then null
             -- Only she can take a call for help back, so it is still told after a contact has closed the alert.
@@ -57,7 +58,7 @@ cross join lateral (
             when d.owed = 'news' and d.known_news > 0 and not p_alert.is_duress then 'updated'
             else core.alert_kind(p_alert)
         end as kind,
-        case d.owed when 'news' then d.news_failures when 'notice' then d.notice_failures else 0 end as failures
+        case d.owed when 'tier' then 0 when 'notice' then d.notice_failures else d.news_failures end as failures
 ) as m
 where d.owed is not null and not (p_alert.is_drill and m.failures > 0)
 $$;

@@ -12,6 +12,7 @@ declare
     v_left_at geometry;
     v_building geometry;
     v_has_followed boolean;
+    v_has_slow_source boolean := false;
     v_point record;
     v_is_near boolean;
     v_is_usual_place boolean;
@@ -47,6 +48,12 @@ begin
     end if;
     if not v_has_followed then
         select st_transform(st_collect(w.door_m, w.building_m), 4326) into v_building from core.watches as w where w.journey_id = v_walk.journey_id;
+        -- One position from the start would hide the next minutes of a phone whose clock is slow.
+        v_has_slow_source := exists (
+            select from core.live_positions as l
+            where l.journey_id = p_journey_id and l.recorded_at < v_walk.started_at
+                and now() - l.recorded_at between '1 minute' and '10 minutes'
+        );
     end if;
     for v_point in
         select st_point(p.lon, p.lat, 4326) as geom, p.recorded_at, 100 + coalesce(p.accuracy_m, 0) as reach_m
@@ -61,6 +68,7 @@ begin
             and (core.metres_apart(v_point.geom, v_walk.destination) <= 100
                 or core.metres_apart(v_point.geom, st_closestpoint(v_building, v_point.geom)) <= 80)
             and core.metres_apart(v_point.geom, v_walk.origin) > 100
+            or v_has_slow_source and core.metres_apart(v_point.geom, v_walk.origin) <= 100
             or not v_is_near and (core.metres_apart(v_point.geom, v_walk.origin) <= 100 or not v_has_followed and exists (
                 select from core.saved_places as s where s.user_id = p_tracker.user_id and core.metres_apart(v_point.geom, s.geom) <= 100
             ))
