@@ -2,17 +2,18 @@
 
 import json
 
+from tests.evenings.answerer import ASKED, Answerer
 from tests.evenings.evening import degrees
 from tests.evenings.stories import clock
-from tests.evenings.walker import Walker
 from tests.life_cycle.walker import DURESS_CODE
 
 _TRACKER_SOS = "select alert from tasks.raise_tracker_sos(%s, %s, %s, %s)"
 
 
-class Caller(Walker):
+class Caller(Answerer):
     def __init__(self, *given, **traits) -> None:
         super().__init__(*given, **traits)
+        self._link = None
         self._screens = {}
         """The alert that each device shows."""
 
@@ -21,12 +22,15 @@ class Caller(Walker):
             return
         evening, made, time, place = self.evening, self.evening.now, self.clock(), self.place
         press_id, fix = evening.new_id(), self.fix(place)
-        words = None if by == "tracker" else f"HELP he is following me ({int(made)})"
+        words = None if by in ("tracker", "link") else f"HELP he is following me ({int(made)})"
+        if by == "cry" and self.walks:
+            words = f"Ok call the police ({int(made)})"
 
         def answered(answer):
             if not any(fact.id == press_id for fact in self.record.of(self.name, "pressed")):
                 evening.note(
                     "pressed", self.name, id=press_id, made=made, words=words, by=by,
+                    countdown=countdown if by in ("phone", "laptop") else None,
                     looks_old=evening.now - made - self.traits.get("clock", 0) > 1,
                     is_silent=silent if by in ("phone", "laptop") else None,
                     alert=answer.get("joined_alert_id") or answer.get("alert_id"),
@@ -47,28 +51,60 @@ class Caller(Walker):
             answered(alert)
             self.server.call("tasks.confirm_tracker_sos", p_digest=key, p_alert=alert)
 
-        if by == "sms":
-            self.text(words, answered, **network)
+        if by in ("sms", "cry"):
+            self.text(words, lambda _: answered({}), **network)
+        elif by == "link":
+            if asked := self.read(self.name, ASKED):
+                self._link = asked.token
+                evening.send(lambda: answered(self._by_link(asked, "help", **degrees(place))))
         else:
             evening.send(by_tracker if by == "tracker" else by_app, **network)
+
+    def flees(self):
+        """Run from the place of her SOS, while her app or the page of her link sends positions."""
+        if self.record.of(self.name, "pressed") and not self.ahead:
+            self.place += 400j
+            self.evening.note("was_at", self.name, place=self.place, has_fled=True)
+            points = [self.fix(self.place)]
+            if self._link:
+                self.server.call("api.record_points_by_link", token=self._link, points=points)
+            else:
+                self.rpc("record_alert_points", points=points)
+
+    def drills(self):
+        self.evening.send(lambda: self.rpc("raise_drill", alert_id=self.evening.new_id()))
+
+    def is_searched(self):
+        """Let somebody without her code try every way to stop her alert."""
+        if not (self.code and (shown := self._screens.get("phone"))):
+            return
+        self.evening.note("searched", self.name)
+        self.rpc("set_alert_settings", cancel_code="")
+        self.rpc("cancel_sos", alert_id=shown["alert_id"], code="0000")
+        self.rpc("resolve_alert", alert_id=shown["alert_id"])
+        self.rpc("end_all_alerts")
+        for contact in self.rpc("my_contacts"):
+            self.rpc("remove_contact", contact_id=contact["contact_id"])
+        self.evening.send(lambda: None)
 
     def writes(self, **network):
         """Send an SMS that has bad news, but no cry for help."""
         if not self.is_missing and not self.is_home:
             words = f"He is back at {clock(self.evening.now)}"
-            self.text(words, lambda _: self.evening.note("wrote", self.name), **network)
+            self.text(words, lambda _: self.evening.note("wrote", self.name, words=words), **network)
 
     def cancels(self, by="phone", forced=False, **network):
         """Take back the press that this device shows, without looking for news."""
         if shown := self._screens.get(by):
             self._end("cancel_sos", shown, by, forced, network)
 
-    def says_safe(self, by="phone", forced=False, **network):
+    def says_safe(self, by="phone", forced=False, ends_all=False, **network):
         if self.evening.is_online:
             shown = next(iter(self.rpc("who_can_see_me", by)["alerts"]), self._screens.get(by))
             if shown:
                 status = self.rpc("alert_status", by, alert_id=shown["alert_id"])
-                self._end("resolve_alert", status, by, forced, network)
+                function = "end_all_alerts" if ends_all else "resolve_alert"
+                self._end(function, status, by, forced, network)
 
     def _end(self, function, shown, device, forced, network):
         if self.is_missing:
@@ -77,7 +113,11 @@ class Caller(Walker):
         given = {"code": DURESS_CODE if is_forced else self.code, **self.count_of(shown)}
 
         def arrive():
-            answer = self.rpc(function, device, alert_id=shown["alert_id"], **given)
+            if function == "end_all_alerts":
+                self.rpc(function, device, code=given["code"])
+                answer = self.rpc("alert_status", device, alert_id=shown["alert_id"])
+            else:
+                answer = self.rpc(function, device, alert_id=shown["alert_id"], **given)
             self.evening.note(
                 "ended", self.name, made=made, by=device, is_forced=is_forced,
                 alert=shown.get("joined_alert_id") or shown["alert_id"], has_count="news" in given,

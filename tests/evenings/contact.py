@@ -2,9 +2,12 @@
 
 import hashlib
 import math
+from dataclasses import replace
 from functools import partial
 
-from tests.evenings.evening import Evening
+from common.providers import replies
+from tests.evenings import words
+from tests.evenings.evening import Evening, token_in
 from tests.evenings.record import ALARMS, ALL_CLEARS, ARRIVALS, Message
 from tests.evenings.stories import NAMES
 from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
@@ -28,8 +31,11 @@ class Contact:
         self.invitations, self._trackers, self._is_asleep = {}, {}, False
         evening.owners |= {self.phone: name, self.address: name}
         self.server.run(_SIGN_UP, self.user_id, self.phone)
+        if traits.get("undecided"):
+            evening.note("undecided", name)
         if self.code:
             self.rpc("set_alert_settings", cancel_code=CANCEL_CODE, duress_code=DURESS_CODE)
+            evening.note("has_code", name)
 
     def rpc(self, function, device="phone", /, **arguments):
         return self.server.call(f"api.{function}", (self.user_id, device), **arguments)
@@ -59,10 +65,11 @@ class Contact:
             "select tests.sent_token(%s)", other.address
         )
 
-    def text(self, words, then, **network):
+    def text(self, choices, then=lambda _: None, **network):
         """Send an SMS, and pass our answer to `then`. After an outage, the workers poll for it."""
         evening, made = self.evening, self.evening.now
-        given = {"p_from": self.phone, "p_text": words, "p_reply_id": evening.new_id()}
+        text = choices if isinstance(choices, str) else evening.choose(choices)
+        given = {"p_from": self.phone, "p_text": text, "p_reply_id": evening.new_id()}
         due, answers = made + network.get("late", 0), []
 
         def arrive():
@@ -71,13 +78,34 @@ class Contact:
                 self.server.call("tasks.note_reply", p_provider="twilio", p_at=polled, **given)
             )
             if len(answers) == 1:
-                if result := answers[0].get("result"):
-                    self.record.messages.append(
-                        Message(evening.now, self.name, self.name, f"reply_{result}")
-                    )
-                then(answers[0])
+                evening.note("texted", self.name, text=text)
+                then(self._hear(answers[0], "sms"))
 
         evening.send(arrive, **network)
+
+    def press(self, call, digit):
+        """Press a key in a call, and return what the call then says."""
+        answer = self.server.call("tasks.note_keypress", p_delivery_id=call.key, p_digits=digit)
+        return self._hear(answer, "voice")
+
+    def _hear(self, answer, channel):
+        heard = Message(self.evening.now, self.name, self.name, f"reply_{answer.get('result')}")
+        if answer:
+            query = "select core.message_template(%s, %s, 'en')"
+            [template] = self.server.run(query, replies.template_of(answer), channel)
+            heard.text = replies.filled(template["body"], answer)
+            heard.token = token_in(heard.text)
+            if channel == "sms":
+                self.record.messages.append(heard)
+        return heard
+
+    def thread(self):
+        """Return the SMS on her phone, without invitations and notices about her account."""
+        own = [m for m in self.record.messages if (m.to, m.channel) == (self.name, "sms")]
+        return [m for m in own if not m.template.startswith(("new_", "contact_invitation"))]
+
+    def is_asked(self, question):
+        return any(question in m.text for m in self.thread()[-1:])
 
     def read(self, about, templates, is_call=False, is_old=False) -> Message | None:
         """Return the message that she answers. A call can be answered for a minute."""
@@ -113,6 +141,8 @@ class Contact:
 
     def _consent(self, about, function, kind):
         self.server.call(f"api.{function}", token=self.invitations[about])
+        if self.traits.get("connected") and kind == "accepted":
+            self.rpc("connect_contact", token=self.invitations[about])
         self.evening.note(kind, about, who=self.name)
 
     def helps(self, about="Ana", by="page", old_message=False, **network):
@@ -123,24 +153,68 @@ class Contact:
         def answered(_, knew=None):
             self.evening.note("helped", about, who=self.name, knew=knew)
 
-        def ask_again(answer):
-            answered(answer)
-            if answer.get("result") == "which":
-                self.text(f"OK {about}", answered, late=15)
-
         if by == "key":
-            press = partial(
-                self.server.call, "tasks.note_keypress", p_delivery_id=message.key, p_digits="1"
-            )
-            self.evening.send(lambda: answered(press(), message.at), **network)
+            self.evening.send(lambda: answered(self.press(message, "1"), message.at), **network)
         elif by == "sms" and message.channel == "sms":
-            self.text("OK", ask_again, **network)
+            yes = words.YES[:3] if self.is_asked("if you will help") else ()
+            self._answer(about, 3 * message.offers("OK") + words.HELPING + yes, answered, network)
         else:
-            self._tap(message, "acknowledge_by_link", "helped", network)
+            function = "acknowledge_alert" if by == "app" else "acknowledge_by_link"
+            self._tap(message, function, "helped", network)
 
-    def closes(self, about="Ana", old_message=False, **network):
-        if message := self.read(about, ALARMS, is_old=old_message):
-            self._tap(message, "resolve_by_link", "closed", network)
+    def closes(self, about="Ana", by="page", old_message=False, **network):
+        message = self.read(about, ALARMS | {"reminder"}, is_old=old_message)
+
+        def answered(heard):
+            alert = self.record.sent(about, ALARMS)[-1].alert
+            if "alarm is closed" in heard.text:
+                self.evening.note("closed", about, who=self.name, alert=alert, is_over=True, by=by)
+            elif f"{about} is safe, close it here" in heard.text:
+                heard = replace(heard, about=about, alert=alert)
+                self._tap(heard, "resolve_by_link", "closed", {})
+            else:
+                self.evening.note("was_ignored", about, who=self.name, alert=alert)
+
+        if message and by == "sms" and message.channel == "sms":
+            is_asked = self.is_asked(f"Is {about} safe?") and self.record.is_punctual
+            choices = words.YES + message.offers("SAFE") if is_asked else words.SAFE
+            self._answer(about, choices, answered, network)
+        elif message:
+            function = "resolve_alert" if by == "app" else "resolve_by_link"
+            self._tap(message, function, "closed", network)
+
+    def declines(self, about="Ana", says_no=False, **network):
+        message = self.read(about, ALARMS | {"reminder"})
+        if message and message.channel == "sms":
+            self._answer(
+                about,
+                ("No", "no, sorry") if says_no else words.CANNOT,
+                lambda _: self.evening.note("declined", about, who=self.name),
+                network,
+            )
+
+    def doubts(self, about="Ana", **network):
+        """Answer an alarm without offering help or knowing anything."""
+        message = self.read(about, ALARMS | {"reminder"})
+        if message and message.channel == "sms":
+            self.text(words.DOUBTFUL, **network)
+
+    def is_forged(self, about="Ana"):
+        """Let a stranger write from her number, after an SOS or if the walker has a code."""
+        if self.record.of(about, "pressed", "has_code"):
+            self.text(words.SAFE)
+
+    def _answer(self, about, choices, then, network):
+        """Send an answer, and repeat it with the walker's name if we ask for that."""
+        text = self.evening.choose(choices)
+
+        def answered(heard):
+            if "and the name" in heard.text:
+                self.text(f"{text} {about}", then, late=15)
+            else:
+                then(heard)
+
+        self.text(text, answered, **network)
 
     def chats(self, about="Ana", shaken=False, **network):
         """Answer good news, without meaning to raise or to answer any alarm."""
@@ -149,7 +223,7 @@ class Contact:
 
             def answered(answer):
                 self.evening.note("chatted", about, who=self.name)
-                if answer.get("result") in ("checked_in", "alarm_raised"):
+                if answer.template in ("reply_checked_in", "reply_alarm_raised"):
                     self.evening.note("checked_in", self.name)
 
             self.text("Omg you scared me" if shaken else "Ok thanks", answered, **network)
@@ -163,7 +237,10 @@ class Contact:
             knew = self.evening.note("looked", message.about, who=self.name, alert=message.alert).at
 
         def arrive():
-            page = self.server.call(f"api.{function}", token=message.token, **count)
+            if function.endswith("_by_link"):
+                page = self.server.call(f"api.{function}", token=message.token, **count)
+            else:
+                page = self.rpc(function, alert_id=message.alert, **count)
             self.evening.note(
                 kind, message.about, who=self.name, alert=message.alert, knew=knew,
                 is_over=bool(page.get("ended_at")),

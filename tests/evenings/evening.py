@@ -2,14 +2,17 @@
 
 import heapq
 import math
+import re
 from collections.abc import Callable
 from itertools import count
+from random import Random
 from typing import Any
 
 from tests.evenings.provider import Provider
 from tests.evenings.record import Fact, Message, Record
 from tests.evenings.server import Server
 from tests.life_cycle.walker import LAT, LON
+from worker.channels import texts
 
 _METRES = 111_195
 _EAST = _METRES * math.cos(math.radians(LAT))
@@ -20,12 +23,18 @@ def degrees(place: complex) -> dict[str, float]:
     return {"lon": LON + place.real / _EAST, "lat": LAT + place.imag / _METRES}
 
 
+def token_in(text: str) -> str:
+    """Return the token of the link in a message, if it has one."""
+    return "".join(re.findall(r"#([\w-]{43})", text)[:1])
+
+
 class Evening:
     def __init__(self, server: Server) -> None:
         server.clear()
         self.server, self.record = server, Record()
         self.owners: dict[str, str] = {}
         """Maps each address to the name of the person who reads it."""
+        self.on_message: list[Callable[[Message], Any]] = []
         self._agenda: list[tuple[float, int, Callable[[], Any]]] = []
         self._numbers = count(1)
         self._off_until, self._work_at = -math.inf, math.inf
@@ -41,6 +50,10 @@ class Evening:
 
     def new_id(self) -> str:
         return f"00000000-0000-7000-8000-{next(self._numbers):012x}"
+
+    def choose(self, words: tuple[str, ...]) -> str:
+        """Choose by the time alone, so that leaving out another step changes no words."""
+        return Random(int(self.now)).choice(words)
 
     def note(self, kind: str, about: str, **details: Any) -> Fact:
         self.record.facts.append(Fact(**{"kind": kind, "about": about, "at": self.now, **details}))
@@ -62,6 +75,8 @@ class Evening:
             else:
                 self.plan(self._off_until + 30, arrive)
 
+        self.record.has_late_calls |= late > 2
+        self.record.has_repeated_calls |= again_after > 0
         self.plan(self.now + late, arrive)
         if again_after:
             self.plan(self.now + late + again_after, arrive)
@@ -70,6 +85,9 @@ class Evening:
         self._off_until = self.now + seconds
         self.record.add_delay(self.now, self._off_until + 90)
         self.last_until(self._off_until + 200)
+
+    def waits(self) -> None:
+        """Do nothing. The evening lasts until its last step."""
 
     def run(self) -> None:
         while True:
@@ -90,13 +108,17 @@ class Evening:
         place = given.get("lon") and complex(
             (given["lon"] - LON) * _EAST, (given["lat"] - LAT) * _METRES
         )
+        shown = texts.shown(given, claim["language"], is_spoken=claim["channel"] == "voice")
+        text = texts.rendered(claim["text"]["body"], shown)
         self.record.messages.append(
             Message(
                 self.now, to, given.get("from_name", to), claim["template"], claim["channel"],
                 alert=claim["event"].get("alert_id"),
-                token=(given.get("link") or "").partition("#")[2],
+                token=token_in(text), text=text,
                 place=place,
                 key=claim["idempotency_key"],
                 says_at=given.get("raised_at") and self.server.seconds(given["raised_at"]),
             )
         )  # fmt: skip
+        for react in self.on_message:
+            react(self.record.messages[-1])

@@ -7,8 +7,9 @@ promise was kept, the name of the fault if it was not, and the time.
 import math
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import chain, pairwise
 
+from tests.evenings import timetable
 from tests.evenings.record import (
     ALARMS,
     ALL_CLEARS,
@@ -21,12 +22,12 @@ from tests.evenings.record import (
     REPEATS,
     WARNINGS,
     Fact,
+    Findings,
     Message,
     Record,
 )
 from tests.evenings.stories import clock
 
-Findings = Iterator[tuple[object, str, float]]
 _SOON_S = 65
 """Further calls for help are passed on once a minute."""
 
@@ -321,9 +322,10 @@ PROMISES = {
 
 def judge(record: Record, walkers: list[str]) -> Verdict:
     verdict = Verdict()
-    for promise, check in PROMISES.items():
+    for (promise, check), strict in zip(PROMISES.items(), timetable.CHECKS, strict=True):
         for her in walkers:
-            for is_kept, fault, at in check(record, her):
+            further = strict(record, her) if record.is_punctual else ()
+            for is_kept, fault, at in chain(check(record, her), further):
                 verdict.exercised.add(promise)
                 if not is_kept:
                     verdict.faults.setdefault(fault, f"{her} at {clock(at)}, promise {promise[0]}")

@@ -6,7 +6,7 @@ from itertools import permutations
 from tests.evenings.caller import Caller
 from tests.evenings.evening import Evening
 from tests.evenings.judge import Verdict, judge
-from tests.evenings.record import ALARMS, Message, Record
+from tests.evenings.record import ALARMS, ENDS, Message, Record
 from tests.evenings.server import Server
 from tests.evenings.stories import Step, clock, shrink
 
@@ -27,7 +27,8 @@ def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
     for one, other in permutations(people.values(), 2):
         if one.name in walkers:
             withdraws = any((s.who, s.does) == (other.name, "withdraws") for s in steps)
-            one.invite(other, has_accepted=not withdraws and not other.traits.get("undecided"))
+            needs_link = withdraws or other.traits.keys() & {"undecided", "connected"}
+            one.invite(other, has_accepted=not needs_link)
     for person in people.values():
         if not person.traits.get("undecided"):
             person.accepts()
@@ -58,10 +59,11 @@ def _read_pages(walker: Caller) -> None:
     record, server, name = walker.record, walker.server, walker.name
     if not record.of(name, "pressed"):
         return
-    for message in record.sent(name, ALARMS):
-        if message.alert not in record.pages and message.to in record.contacts(
-            name, server.now, server.now
-        ):
+    # Contacts whom an intruder has removed lose their links when the alert ends.
+    are_removed = record.of(name, "searched") and record.sent(name, ENDS)
+    for message in () if are_removed else record.sent(name, ALARMS):
+        is_contact = message.to in record.contacts(name, server.now, server.now)
+        if is_contact and message.token and message.alert not in record.pages:
             record.pages[message.alert] = server.call("api.alert_by_link", token=message.token)
     for entry in walker.rpc("alerts_since")["alerts"]:
         if entry["type"] == "watch":
@@ -79,5 +81,7 @@ def shortest_story(server: Server, steps: list[Step], fault: str) -> str:
         for m in record.messages
         if m.template != "contact_invitation"
     ]
+    texts = [f for f in record.facts if f.kind == "texted"]
+    lines += [(f.at - 0.01, f"#   {clock(f.at)} {f.about} writes: {f.text}") for f in texts]
     lines.sort(key=lambda line: line[0])
     return "\n".join([f"# {fault}: {verdict.faults.get(fault)}", *(text for _, text in lines)])

@@ -1,16 +1,22 @@
 """The judge reads only this record of true events, messages and the answers of calls."""
 
 import math
+import re
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from types import SimpleNamespace
 from typing import Any
 
+Findings = Iterator[tuple[object, str, float]]
 GRACE_S = 120
 CALLS = {"alert_sos", "called_again", "duress", "duress_walk"}
 CONCERNS = {
     f"alert_{cause}"
-    for cause in ("overdue", "silence", "deviation", "wrong_way", "stopped", "poor_positions")
-}
+    for cause in (
+        "overdue", "check_in", "silence", "deviation", "wrong_way", "stopped", "poor_positions",
+        "geofence",
+    )
+}  # fmt: skip
 REPEATS = {"escalated", "escalated_concern"}
 ALARMS = CALLS | CONCERNS | REPEATS | {"no_news", "helper_left", "wrote"}
 ALL_CLEARS = {
@@ -46,6 +52,11 @@ class Message:
     key: str | None = None
     says_at: float | None = None
     """The time that the text gives for the alarm."""
+    text: str = ""
+
+    def offers(self, word: str) -> tuple[str, ...]:
+        """Return the word if the text names it as a reply, or else nothing."""
+        return (word,) if re.search(rf"[Rr]eply\b[^.]*\b{word}\b", self.text) else ()
 
 
 @dataclass
@@ -59,6 +70,17 @@ class Record:
     pages: dict[str, dict[str, Any]] = field(default_factory=dict)
     """Maps each alert's id to its page at the end of the evening, if a contact could open it."""
     until: float = 0
+    has_late_calls: bool = False
+    has_repeated_calls: bool = False
+
+    @property
+    def is_punctual(self) -> bool:
+        """Whether only one person is out, her contacts stay, and nothing is lost or delayed."""
+        walkers = {f.about for f in self.facts if f.kind in ("set_out", "pressed")}
+        changes = any(
+            f.kind in ("withdrew", "walked_before", "undecided", "lost") for f in self.facts
+        )
+        return not (self.delays or self.has_late_calls or changes or len(walkers) > 1)
 
     def of(self, about: str, *kinds: str) -> list[Fact]:
         return [fact for fact in self.facts if fact.kind in kinds and fact.about == about]

@@ -32,6 +32,7 @@ class Server(Catalogue):
         self.now = 0.0
         self.transitions: Counter[str] = Counter()
         self.warnings: list[str] = []
+        self.called: set[str] = set()
         database.execute((Path(__file__).parent / "server.sql").read_bytes())
         database.add_notice_handler(self._note)
         cleaner.execute("set session_replication_role = replica")  # The ledgers refuse deletions.
@@ -64,6 +65,7 @@ class Server(Catalogue):
 
     def call(self, name: str, caller: tuple[str, ...] = (), /, **arguments: Any) -> Any:
         """Call a function as (user, session). A refusal is returned as {"code": ...}."""
+        self.called.add(name)
         try:
             [result] = self.run(self.statement(name, arguments, *caller))
         except psycopg.Error as error:

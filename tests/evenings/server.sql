@@ -109,7 +109,7 @@ begin
                 else now() + interval '1 minute'
             end))
             from core.watches as w, core.next_concern(w) as c
-            where w.ended_at is null and c.due_at is not null
+            where w.ended_at is null and (c.due_at is not null or w.state = 'alarm')
                 and (w.state <> 'alarm' or not exists (select from core.shown_open_alerts as a where a.user_id = w.user_id))
         )
     ));

@@ -3,13 +3,16 @@
 A step that makes no sense when its time comes does nothing, so any step can be left out.
 """
 
+import re
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from random import Random
 from typing import NamedTuple
 
 NAMES = ("Ana", "Bea", "Mum")
 FIRST_HECTIC_SEED = 1_000_000_000
 FIRST_SEED_OF_RIDES = 2_000_000_000
+PLOTS = (Path(__file__).parent / "plots.txt").read_text().split("\n\n")[1:]
 
 
 class Step(NamedTuple):
@@ -58,7 +61,27 @@ def shrink(steps: list[Step], fails: Callable[[list[Step]], bool]) -> list[Step]
     return steps
 
 
+def _plotted(number: int) -> list[Step]:
+    """Return a plot. Its alternatives take turns at first, and are later combined by chance."""
+    turn, nth = divmod(number, len(PLOTS))
+    chance = Random(number)
+
+    def choose(found: re.Match) -> str:
+        choices = found[1].split("|")
+        return choices[turn % len(choices)] if turn < 4 else chance.choice(choices)
+
+    steps = read(re.sub(r"\(([^)]*)\)", choose, PLOTS[nth]))
+    named = {step.who for step in steps if step.does == "joins"}
+    # Another second gives other words.
+    delay = chance.randint(0, 59)
+    return [Step(0, who, "joins", {}) for who in NAMES if who not in named] + [
+        step._replace(at=step.at and step.at + delay) for step in steps
+    ]
+
+
 def draw(seed: int) -> list[Step]:
+    if seed < FIRST_HECTIC_SEED and seed % 2:
+        return _plotted(seed // 2)
     author = _Author if seed < FIRST_HECTIC_SEED else _HecticAuthor
     if seed >= FIRST_SEED_OF_RIDES:
         author = _AuthorOfRides
@@ -157,6 +180,10 @@ class _Author(Random):
         for _ in range(self.choice((0, 0, 1, 2))):
             by = self.maybe(0.7, "link", "sms", "key", "more_time")
             yield self.call(self.randint(200, 1100), who, "says_ok", by=by)
+        if self.maybe(0.1):
+            yield self.step(self.randint(60, 800), who, "extends", minutes=self.choice((5, 15)))
+        if self.maybe(0.1):
+            yield self.step(self.randint(600, 1100), who, "evades", says_no=self.maybe(0.4))
         at = self.randint(600, 1500)
         for _ in range(self.randint(0, 3)):
             yield self.reaction(who, at := at + self.gap())
@@ -176,11 +203,14 @@ class _Author(Random):
         who = self.choice([name for name in self.people if name != walker])
         about = {"about": walker, "old_message": self.maybe(0.25)}
         weights = {"helps": 7, "closes": 4, "ends": 5, "chats": 3, "writes": 2, "withdraws": 1}
+        weights |= {"declines": 2, "doubts": 1}
         match self.choices(list(weights), weights.values())[0]:
             case "helps":
                 return self.call(at, who, "helps", **about, by=self.maybe(0.6, "sms", "sms", "key"))
             case "closes":
-                return self.call(at, who, "closes", **about)
+                return self.call(at, who, "closes", **about, by=self.maybe(0.4, "sms"))
+            case "declines" | "doubts" as does:
+                return self.call(at, who, does, about=walker)
             case "ends":
                 does, by = self.choice(("cancels", "says_safe")), self.maybe(0.2, "laptop")
                 return self.call(at, walker, does, by=by, forced=self.maybe(0.5))

@@ -1,6 +1,7 @@
-"""Where a walker truly is, what her devices report, and how she answers her watch."""
+"""Where a walker truly is, and what her devices report."""
 
 import json
+import math
 from functools import partial
 from itertools import pairwise
 from random import Random
@@ -8,7 +9,7 @@ from random import Random
 from bench.alerts.simulated_walks import allowed_seconds, drifted, walking_speed
 from tests.evenings.contact import Contact
 from tests.evenings.evening import degrees
-from tests.evenings.record import GRACE_S, WARNINGS
+from tests.evenings.record import ALARMS, GRACE_S
 
 START, HOME = -450 + 20j, 0j
 """Places are metres east and north of her home."""
@@ -29,7 +30,6 @@ where not exists (select from core.ways_in)
 """
 _FIX_S, _UPLOAD_S = 20, 60
 _TRACK = "select calls[1] from core.store_reports(array[%s], '{osmand}', '{f}', %s)"
-_ASKED = WARNINGS | {"are_you_home", "own_alarm_raised"}
 
 
 class Walker(Contact):
@@ -40,6 +40,8 @@ class Walker(Contact):
         self._chance, self._error, self._fixes = Random(0), 0j, []
         self._rests_until = self._moved_at = 0
         self._is_timer = self._is_in_taxi = False
+        self.last_fix_at = None
+        """The place at which her phone will lose the signal."""
         self.evening.note("was_at", self.name, place=START)
 
     @property
@@ -65,7 +67,12 @@ class Walker(Contact):
         pace=0,
         dormitory=False,
         timer=False,
+        minutes=0,
+        every=0,
+        planned=False,
     ):
+        """Start for home. She may allow so many `minutes`, and check in `every` so many seconds."""
+        self._allowed_s, self._every, self._is_planned = 60 * minutes, every, planned
         self._address, self._room = (sum(_DORMITORY) / 2, _ROOM) if dormitory else (HOME, HOME)
         if dormitory:
             corners = [axis for corner in _DORMITORY for axis in degrees(corner).values()]
@@ -107,9 +114,8 @@ class Walker(Contact):
             self.evening.new_id(),
             [self.place, *self.ahead[: self.ahead.index(HOME) + 1]],
         )
-        due = self.evening.now + allowed_seconds(
-            sum(abs(b - a) for a, b in pairwise(corners)) / 1.35
-        )
+        metres = sum(abs(b - a) for a, b in pairwise(corners))
+        due = self.evening.now + (self._allowed_s or allowed_seconds(metres / 1.35))
         line = [list(degrees(corner).values()) for corner in corners]
         goal = list(degrees(self._address).values())
         ends = dict(zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + goal, strict=True))
@@ -124,11 +130,32 @@ class Walker(Contact):
             still_after="5 minutes" if self._checks else None,
             deviation_m=100 if self._checks else None,
             grace=f"{GRACE_S} seconds", tell_arrival=True,
+            check_in_every=f"{self._every} seconds" if self._every else None,
+            starts_at=self.server.time(self.evening.now + 20) if self._is_planned else None,
         )  # fmt: skip
         self.walks.append(walk)
         self.evening.note("set_out", self.name, due=due)
         self.evening.last_until(due + 2 * GRACE_S + 100)
         self.evening.send(lambda: None)
+
+    def extends(self, minutes=15, by="extend_watch"):
+        """Expect to be home in so many minutes, which may be sooner than she had thought."""
+        evening, walks = self.evening, self.record.of(self.name, "set_out")
+        is_in_time = len(walks) == 1 and evening.now < walks[0].due + GRACE_S
+        can_call = evening.is_online and not self.is_dead and abs(self.place) > 120
+        if not (is_in_time and can_call) or self.record.sent(self.name, ALARMS):
+            return
+        due, line = evening.now + 60 * minutes, [self.place, HOME]
+        given = {"journey_id": self.walks[0], "expected_at": self.server.time(due)}
+        if by == "replace_route":
+            corners = [list(degrees(corner).values()) for corner in line]
+            given["route"] = json.dumps({"type": "LineString", "coordinates": corners})
+        elif by == "watch_journey":
+            given |= {"silence_after": None, "grace": f"{GRACE_S} seconds", "tell_arrival": True}
+        self.rpc(by, **given)
+        walks[0].due = due
+        evening.last_until(due + 2 * GRACE_S + 100)
+        evening.send(lambda: None)
 
     def _move(self):
         now = self.evening.now
@@ -144,6 +171,9 @@ class Walker(Contact):
                 self.evening.note("got_home", self.name)
         indoors = min(1, (now - self._moved_at) / 80) if self.is_home else 0
         self._fixes.append(self.fix(self.place + indoors * (self._room - HOME)))
+        if self.place == self.last_fix_at:
+            self._upload()
+            return
         if len(self._fixes) * _FIX_S >= _UPLOAD_S:
             self._upload()
         if self.ahead or self._fixes or now < self._moved_at + 100:
@@ -216,6 +246,28 @@ class Walker(Contact):
         if self.ahead and not self._is_at_door():
             self.loses_battery()
             self.ahead, self.is_missing = [], True
+            if self._allowed_s and (self._every or self._checks):
+                self._be_noticed(self._every or 360)
+
+    def collapses(self):
+        """Lie still, while her phone goes on sending."""
+        if self.ahead and abs(self.place) > 120 and self._checks:
+            self._rests_until, self.is_missing = math.inf, True
+            self._be_noticed(300 + _UPLOAD_S)
+
+    def is_led_away(self, fence=False):
+        """Leave her route, or an area that she has marked."""
+        if self.ahead and self.walks and (self._checks or fence):
+            if fence:
+                area = {"kind": "leave", **degrees(self.place), "radius_m": 120, "name": "Park"}
+                ids = {"journey_id": self.walks[-1], "geofence_id": self.evening.new_id()}
+                self.rpc("add_geofence", **ids, **area)
+            self.ahead, self.is_missing = [self.place + 1200j], True
+            self._be_noticed(150 / self._speed + 2 * _UPLOAD_S)
+
+    def _be_noticed(self, within_s):
+        """Record that a check of her own choice must report her, long before her deadline."""
+        self.evening.note("failed_check", self.name, due=self.evening.now + within_s + 2 * GRACE_S)
 
     def sleeps_over(self):
         if abs(self.place) > 120:
@@ -225,80 +277,3 @@ class Walker(Contact):
         self._fixes.append(self.fix(self.place))
         self._upload()
         self.evening.last_until(self.evening.now + 900)
-
-    def is_robbed(self):
-        """Let somebody without her code answer her warning and end her walk."""
-        warning = self.read(self.name, WARNINGS)
-        if self.is_missing and self.code and warning and self.evening.is_online:
-            self._by_link(warning, "more_time")
-            self.evening.send(
-                partial(self.rpc, "end_journey", journey_id=self.walks[-1], arrived=True)
-            )
-
-    def _by_link(self, message, answer, **more):
-        found = self.server.call("api.check_in_by_link", token=message.token, answer=answer, **more)
-        if answer != "home":
-            self.evening.note("checked_in", self.name, wants_time=answer == "more_time")
-        return found
-
-    def _by_key(self, call, digit):
-        return self.server.call("tasks.note_keypress", p_delivery_id=call.key, p_digits=digit)
-
-    def says_ok(self, by="phone", **network):
-        warning = self.read(self.name, WARNINGS, by == "key")
-        if not warning or self.is_dead:
-            return
-
-        def answered(_):
-            self.evening.note("checked_in", self.name)
-
-        if by == "sms":
-            self.text("OK", answered, **network)
-        elif by == "key":
-            self.evening.send(lambda: answered(self._by_key(warning, "1")), **network)
-        elif by == "phone":
-            self.evening.send(
-                lambda: answered(self.rpc("check_in", journey_id=self.walks[-1])), **network
-            )
-        else:
-            self.evening.send(
-                partial(self._by_link, warning, "ok" if by == "link" else by), **network
-            )
-        self.evening.last_until(self.evening.now + 1000 + 2 * GRACE_S)
-
-    def says_home(self, by="phone", **network):
-        if not self.is_home or not self.walks:
-            return
-        asked, made = (
-            self.read(self.name, _ASKED, by == "key"),
-            self.evening.now + network.get("late", 0),
-        )
-
-        def answered(answer):
-            if "code" not in answer:
-                self.evening.note("said_home", self.name, made=made)
-
-        def follow_link(answer):
-            if not self.code:
-                answered(answer)
-            elif token := answer.get("link", "").partition("#")[2]:
-                self.server.call("api.check_in_by_link", token=token, answer="home", code=self.code)
-                self.evening.note("said_home", self.name, made=self.evening.now)
-
-        def end_in_app():
-            walk = self.walks[0]
-            if by == "laptop":
-                walk = (self.rpc("my_watches", by) or self.rpc("my_journeys", by))[0]["journey_id"]
-            answered(self.rpc("end_journey", by, journey_id=walk, arrived=True, code=self.code))
-
-        if by == "sms":
-            self.text("Home", follow_link, **network)
-        elif by == "key" and asked:
-            self.evening.send(lambda: follow_link(self._by_key(asked, "2")), **network)
-        elif by == "link" and asked:
-            self.evening.send(
-                lambda: answered(self._by_link(asked, "home", code=self.code)), **network
-            )
-        else:
-            self.evening.send(end_in_app, **network)
-        self.evening.last_until(made + 700 + 2 * GRACE_S)

@@ -19,7 +19,7 @@ ITALIAN = {
     '"English"': '"Italiano"',
     "is asking for help.": "chiede aiuto.",
     "position not known": "posizione ignota",
-    '"on my way"': '"sto arrivando"',
+    '"omw"': '"sto arrivando"',
     '"mayday"': '"aiuto"',
     '"optout"': '"Basta"',
     "head %2$s on": "vai verso %2$s su",
@@ -114,5 +114,5 @@ def test_a_corrected_reply_loses_its_old_meaning(db: psycopg.Connection, tmp_pat
     meanings = (
         "select core.reply_meaning(w, 'walker') from unnest('{soccorso,okay,nostro}'::text[]) as w"
     )
-    assert db.execute(meanings).fetchall() == [("help",), ("yes",), ("yes",)]
+    assert db.execute(meanings).fetchall() == [("help",), ("ok",), ("yes",)]
     assert not db.execute("select from core.opt_out_words where word = 'basta'").fetchall()

@@ -65,6 +65,16 @@ def _dated(position: str, parameters: Mapping[str, Any], words: Texts, *, is_spo
     return _phrase(words, key, position=position, time=_time(at, today, words, is_spoken=is_spoken))
 
 
+def dated_note(note: str, parameters: Mapping[str, Any], language: str) -> str:
+    """Append the time at which the walker wrote her note, if `note_at` marks it as old."""
+    at = _moment(parameters, "note_at")
+    if at is None:
+        return note
+    words = _WORDS.get(language, _WORDS["en"])
+    time = _time(at, _moment(parameters, "raised_at"), words, is_spoken=False)
+    return _phrase(words, "old", position=note, time=time)
+
+
 def when(parameters: Mapping[str, Any], language: str, *, is_spoken: bool) -> str | None:
     """Format the time of an event for a message, or return None if it has no time.
 

@@ -45,7 +45,8 @@ def shown(
     if time is not None:
         found["time"] = time
     given = {name: value for name, value in parameters.items() if value is not None}
-    return {name: _line(str(value)) for name, value in (found | given).items()}
+    lines = {name: _line(str(value)) for name, value in (found | given).items()}
+    return lines | {"note": phrases.dated_note(lines["note"], parameters, language)}
 
 
 def _line(text: str) -> str:

@@ -82,8 +82,9 @@ class TelegramCallbacks(Callbacks):
     async def _answer(self, chat: _Chat, text: str | None, delivery_id: UUID | None) -> str:
         known = ("telegram", str(chat.id), text, delivery_id)
         answer = await self._call_task_function("note_chat_update", *known)
-        # The answers to a button are those to an SMS.
-        return await self._reply_text(answer, "sms" if delivery_id else "telegram")
+        # The answers about an alert are those to an SMS.
+        is_about_chat = answer["result"].startswith("messenger_")
+        return await self._reply_text(answer, "telegram" if is_about_chat else "sms")
 
 
 def _call(method: str, **arguments: Any) -> Response:

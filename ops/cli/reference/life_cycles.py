@@ -28,8 +28,8 @@ is the same state.
 ## Watches
 
 {watch_diagram}
-The API shows `paused` as `active` with the reason `alert_closed`, `at_door` as `late` with the
-reason `at_destination`, and `alarm_due` as `overdue`.
+The API shows `at_door` as `late` with the reason `at_destination`, and `alarm_due` as
+`overdue`.
 
 {watch_table}"""
 _ALERTS = """
@@ -68,7 +68,7 @@ def _diagram(rules: Iterable[Sequence[Any]], start: str | None) -> str:
     """Return a Mermaid state diagram with one arrow for each pair of states."""
     arrows: dict[tuple[str, str], list[str]] = {}
     for states, event, _, next_state, *_ in rules:
-        is_general = len(states) >= _ANY_STATE and next_state != "paused"
+        is_general = len(states) >= _ANY_STATE
         for state in ["any_open_state"] if is_general else states:
             labels = arrows.setdefault(("[*]" if state == start else state, next_state), [])
             if event not in labels:

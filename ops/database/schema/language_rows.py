@@ -25,6 +25,13 @@ with earlier as (
 )
 delete from core.reply_phrases where (meaning, sender, phrase) in (table own);
 """
+_ADD_REPLIES = """
+insert into core.reply_phrases (language, meaning, sender, phrase)
+select language, meaning, sender, phrase from core.installed_replies
+where language = {code} and meaning <> 'stop'
+on conflict do nothing;
+"""
+_quote = cache(sql.quote)
 _FINAL_LINK = re.compile(r" ?: \{link\}$")
 _Template = tuple[str, str, str | None, str]
 """A message's name, channel, subject and body."""
@@ -53,9 +60,9 @@ def scripts(folder: Path) -> dict[Path, str]:
         raise OperatorError(str(error)) from error
 
 
-def _insert(table: str, rows: Iterable[Iterable[object]], conflict: str = "do nothing") -> str:
+def _insert(table: str, rows: Iterable[Iterable[str | None]], conflict: str = "do nothing") -> str:
     """Return an INSERT. By default it keeps existing rows, which an operator may have edited."""
-    values = ",\n".join(f"({', '.join(map(sql.quote, row))})" for row in rows)
+    values = ",\n".join(f"({', '.join(map(_quote, row))})" for row in rows)
     return values and f"insert into core.{table} values\n{values}\non conflict {conflict};\n"
 
 
@@ -78,12 +85,13 @@ def _replies(code: str, texts: Texts) -> Iterator[str]:
     stops = [(code, "stop", "contact", word.lower()) for word in texts["stop"]]
     yield _REMOVE_REPLIES.format(code=sql.quote(code))
     yield _insert("installed_replies (language, meaning, sender, phrase)", rows + stops)
-    yield _insert("reply_phrases (language, meaning, sender, phrase)", rows)
+    yield _ADD_REPLIES.format(code=sql.quote(code))
     yield _insert("opt_out_words (language, word)", ((code, word) for *_, word in stops))
 
 
 def _messages(code: str, texts: Texts) -> Iterator[str]:
-    templates = [*_alert_templates(texts), *_other_templates(texts)]
+    plain = [*_alert_templates(texts), *_other_templates(texts)]
+    templates = [_with_request(each, texts) for each in plain]
     for key, each in texts["one_way"].items():
         if not any(each["request"] in body for _, via, _, body in templates if via == "sms"):
             raise LanguageError(
@@ -102,12 +110,24 @@ def _messages(code: str, texts: Texts) -> Iterator[str]:
     )
     yield _insert(
         "reply_requests (request, one_way)",
-        ((each["request"], each["replacement"]) for each in texts["one_way"].values()),
+        [(each["request"], each["replacement"]) for each in texts["one_way"].values()]
+        + [(f"{request} ", "") for request in texts["requests"]["sms"].values()],
     )
     yield _insert(
         "consent_wordings (language, version, statement)",
         ((code, *each) for each in texts["consent"].items()),
     )
+
+
+def _with_request(template: _Template, texts: Texts) -> _Template:
+    """Name the words or keys that answer a message, instead of those that its frame names."""
+    name, channel, subject, body = template
+    if request := texts["requests"].get(channel, {}).get(name.removeprefix("drill_")):
+        for each in texts["one_way"].values():
+            body = body.replace(each["request"], each["replacement"])
+        notice = texts["notice" if channel == "sms" else "long_notice"]
+        body = body.replace(notice, f"{request} {notice}")
+    return name, channel, subject, body
 
 
 def _alert_templates(texts: Texts) -> Iterator[_Template]:

@@ -1,10 +1,11 @@
 """Checks that no language's reply phrases can hide a call for help in any language.
 
-`core.reply_meaning` applies the phrases of all languages at once, and tests for a yes first.
+`core.reply_meaning` applies the phrases of all languages at once, and tests for good news first.
 """
 
 import re
 from collections.abc import Iterator
+from itertools import chain, product
 from typing import NamedTuple
 from unicodedata import normalize
 
@@ -15,7 +16,11 @@ _IGNORED = re.compile(
     r"\U0001f3fb-\U0001f3ff]"
 )
 _SYMBOL = re.compile(r"[?\u00bf\u2600-\u27bf\U0001f000-\U0001faff]")
-_SEPARATORS = re.compile(r'[\s.,!"\u00a1\u0964\u2013\u2014\u201c\u201d:;()*/_~#-]+')
+_SEPARATORS = re.compile(r'[\s.,!"\u00a1\u0964\u2013\u2014\u201c\u201d:;()*/_~#&+-]+')
+_CRIES = ("help", "own_help")
+_ANSWERS = ("yes", "ok", "coming", "home", "arrived", "safe", "no", "cannot")
+_CALM = ("yes", "ok", "coming", "home", "arrived", "delay", "reason", "filler")
+"""The meanings of the phrases that a walker's good news can consist of."""
 
 
 class _Phrase(NamedTuple):
@@ -33,17 +38,32 @@ class _Phrase(NamedTuple):
 def phrases(texts: Texts) -> Iterator[tuple[str, str, str]]:
     """Yield the meaning, sender and text of each phrase of a `replies.toml`."""
     for meaning, senders in (texts | {"stop": {"": texts["stop"]}}).items():
-        yield from ((meaning, sender, text) for sender in senders for text in senders[sender])
+        for sender, patterns in senders.items():
+            yield from ((meaning, sender, text) for each in patterns for text in _expanded(each))
+
+
+def _expanded(pattern: str) -> list[str]:
+    """Return every choice of the alternatives in brackets, as in "(|at) home"."""
+    choices = (part.split("|") for part in re.split(r"[()]", pattern))
+    return [" ".join("".join(choice).split()) for choice in product(*choices)]
 
 
 def words(text: str) -> str:
-    """Normalise a text as `core.reply_meaning` does when it looks for a call for help."""
+    """Normalise a text as `core.reply_key` does."""
     text = re.sub(r"([a-z])\1+", r"\1", _IGNORED.sub("", normalize("NFKD", text).lower()))
     return _SEPARATORS.sub(" ", _SYMBOL.sub(r" \g<0> ", text) + " ").lstrip()
 
 
 def check(languages: dict[str, Texts]) -> None:
     """Raise LanguageError if a call for help, or a yes, could be taken for something else."""
+    for code, texts in languages.items():
+        lists = (each for key in texts.keys() - {"stop"} for each in texts[key].values())
+        for pattern in chain(texts["stop"], *lists):
+            if re.search(r"[()|]", re.sub(r"\([^()]*\)", "", pattern)):
+                raise LanguageError(
+                    f'languages/{code}/replies.toml: the brackets of "{pattern}" do not match. '
+                    'Write alternatives as in "(|at) home".'
+                )
     every = [
         _Phrase(words(text), meaning, sender, code, text)
         for code, texts in languages.items()
@@ -63,23 +83,25 @@ def _conflicts(every: list[_Phrase]) -> Iterator[tuple[_Phrase, list[_Phrase]]]:
     """Yield phrases, each with the other phrases that would hide it, if there are any."""
     harmless = [each for each in every if each.meaning == "harmless"]
     stops = {each.words: [each] for each in every if each.meaning == "stop"}
-    others = {each.words: [each] for each in every if each.meaning not in ("help", "own_help")}
+    others = {each.words: [each] for each in every if each.meaning not in _CRIES}
     calm = {}
     for each in every:
-        if each.meaning in ("yes", "filler") and each.sender != "contact":
+        if each.meaning in _CALM and each.sender != "contact":
             text = f" {each.words}"
             for exception in harmless:  # For example, "I don't need help".
                 if exception.language == each.language:
                     text = text.replace(f" {exception.words}", " . ")
             calm[text[1:]] = each
     endings = {text[at.start() :]: calm[text] for text in calm for at in re.finditer(r"\S+", text)}
+    all_calm = " " + ". ".join(calm)
     for each in every:
-        if each.meaning == "yes":
+        if each.meaning in _ANSWERS:
             yield each, stops.get(each.words, [])
         elif each.meaning == "help":
             yield each, others.get(each.words, [])
             yield each, [other for other in harmless if f" {other.words}" in f" {each.words}"][:1]
-            yield each, [calm[text] for text in calm if f" {each.words}" in f" {text}"][:1]
+            if f" {each.words}" in all_calm:
+                yield each, [calm[text] for text in calm if f" {each.words}" in f" {text}"][:1]
             yield each, _spelling(each.words, endings, calm)
 
 
@@ -88,9 +110,10 @@ def _spelling(wanted: str, first: dict[str, _Phrase], then: dict[str, _Phrase]) 
 
     The last phrase must end with it: "ça va, pas de problème" does not say "ça va pas".
     """
-    for text, phrase in first.items():
-        if text == wanted:
-            return [phrase]
-        if wanted.startswith(text) and (rest := _spelling(wanted[len(text) :], then, then)):
+    if wanted in first:
+        return [first[wanted]]
+    for gap in re.finditer(" ", wanted):
+        phrase = first.get(wanted[: gap.end()])
+        if phrase and (rest := _spelling(wanted[gap.end() :], then, then)):
             return [phrase, *rest]
     return []

@@ -6,7 +6,9 @@ declare
     v_walk constant jsonb := p_alert.kept_facts -> 'walk';
     v_started_at constant timestamptz := v_walk ->> 'started_at';
 begin
-    if (p_point.recorded_at < v_started_at + interval '2 minutes') is not true then
+    -- Without a destination this is a timer, and she may well be where she set it.
+    if (p_point.recorded_at < v_started_at + interval '2 minutes' and v_walk ->> 'destination' is not null) is not true
+    then
         return false;
     end if;
     return coalesce(

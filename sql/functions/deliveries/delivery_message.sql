@@ -32,6 +32,10 @@ begin
         ),
         'parameters', json_build_object(
             'from_name', coalesce(p_delivery.from_name, 'Safe Route'), 'link', v_link, 'note', p_facts -> 'note',
+            'note_at', case
+                when p_facts ->> 'note' = p_alert.message and core.is_late((p_facts ->> 'note_at')::timestamptz, now())
+                    then p_facts -> 'note_at'
+            end,
             'raised_at', p_facts -> 'raised_at', 'time_zone', p_facts -> 'time_zone',
             'received_at',
             case when core.is_late((p_facts ->> 'raised_at')::timestamptz, v_received_at) then v_received_at end,
@@ -50,7 +54,8 @@ begin
             'drill', p_alert.is_drill, 'cause', p_alert.cause, 'raised_at', core.called_at(p_alert),
             'received_at', p_alert.raised_at, 'lon', p_facts -> 'lon', 'lat', p_facts -> 'lat',
             'position_at', p_facts -> 'position_at', 'place', p_facts -> 'place', 'time_zone', p_facts -> 'time_zone',
-            'message', p_alert.message, 'accuracy_m', p_facts -> 'accuracy_m', 'only_start', p_facts -> 'only_start',
+            'message', p_alert.message, 'message_at', p_facts -> 'note_at',
+            'accuracy_m', p_facts -> 'accuracy_m', 'only_start', p_facts -> 'only_start',
             'from_name', p_delivery.from_name, 'link', v_link,
             'ended_by', p_facts -> 'ended_by', 'ended_by_name', p_facts -> 'ended_by_name',
             'journey_id', case when p_alert.ended_at is null then p_alert.journey_id end

@@ -10,12 +10,19 @@ declare
     v_city constant core.cities := core.place_at(v_point.geom);
     v_local record;
     v_goal geometry;
+    v_note_at timestamptz;
 begin
     if v_is_only_start or p_alert.ended_at is null and v_point.recorded_at < now() - interval '5 minutes' then
         v_goal := st_point(
             (p_alert.kept_facts #>> '{walk,destination,0}')::float8,
             (p_alert.kept_facts #>> '{walk,destination,1}')::float8, 4326
         );
+    end if;
+    if p_alert.message is not null then
+        select max(least((e.content ->> 'pressed_at')::timestamptz, e.at)) into v_note_at
+        from core.alert_events as e
+        where e.alert_id = p_alert.alert_id and e.content ->> 'message' = p_alert.message
+            and e.content ->> 'by' is distinct from 'watch';
     end if;
     v_local := core.city_facts(v_city);
     if v_city.city_id is null then
@@ -38,7 +45,8 @@ begin
         'emergency_number', case when not p_alert.is_drill then v_local.emergency_number end,
         'raised_at', core.called_at(p_alert),
         'received_at', p_alert.raised_at,
-        'note', p_alert.message
+        'note', p_alert.message,
+        'note_at', v_note_at
     );
 end
 $$;

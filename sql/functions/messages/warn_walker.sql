@@ -25,7 +25,10 @@ begin
     then
         return;
     end if;
-    v_link := core.make_check_in_link(p_watch, v_until + interval '30 minutes');
+    v_link := core.make_check_in_link(
+        p_watch, v_until + interval '30 minutes',
+        case when v_template in ('arrival_due', 'are_you_home') then 'home' else 'ok' end
+    );
     v_parameters := jsonb_build_object(
         'link', v_link, 'due_at', v_due_at, 'time_zone', core.walk_time_zone(p_watch), 'expires_at', v_until,
         'event', (core.walker_warning(p_watch, p_warning, p_now)).message || jsonb_build_object('link', v_link)

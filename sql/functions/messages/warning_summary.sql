@@ -7,13 +7,12 @@ select json_build_object(
         when a.alert_id is not null then 'alarm'
         when coalesce(w.state, 'ended') = 'ended' then 'ended'
         when w.state in ('late', 'overdue') then 'warned'
-        when core.watch_stage(w) = 'paused' and (core.next_concern(w)).due_at is null then 'paused'
         else 'watching'
     end,
     'reason', coalesce(a.cause, w.reason),
     'due_at', case
         when w.state in ('late', 'overdue') then core.warning_due_at(w, w.state)
-        when core.watch_stage(w) in ('active', 'paused') then (core.next_concern(w)).due_at
+        when w.state = 'active' then (core.next_concern(w)).due_at
     end,
     'time_zone', c.time_zone,
     'emergency_number', c.emergency_number,

@@ -20,9 +20,9 @@ begin
         return;
     end if;
     v_from := watch.state;
-    if (v_step.state = 'alarm' or watch.excused_until is not null) and v_step.next_state = 'active' then
-        -- Otherwise the concerns that caused the alarm would start the next one.
-        watch := core.clear_concerns(watch, p_now);
+    if v_step.state = 'alarm' and v_step.next_state = 'active' then
+        -- Otherwise the concerns that caused the alarm would start the next one. Only she restarts the timers.
+        watch := core.clear_concerns(watch, case p_event when 'alert_ended' then p_now end);
     end if;
     if v_step.next_state = v_step.state then
         update core.watches as w set warned_for = core.check_in_warning_at(w) where w.journey_id = watch.journey_id returning w.* into watch;
@@ -34,13 +34,14 @@ begin
         where w.journey_id = watch.journey_id returning w.* into watch;
     else
         update core.watches as w set
-            state = case v_step.next_state when 'paused' then 'active' when 'at_door' then 'late' else v_step.next_state end,
+            state = case v_step.next_state when 'at_door' then 'late' else v_step.next_state end,
             reason = coalesce(v_step.reason, p_reason, p_event),
             state_since = p_now,
             is_alarm_due = false,
             was_late = w.was_late or v_step.next_state = 'late',
-            excused_until = case when v_step.next_state = 'paused' then least((core.alert_of_watch(w)).ended_at, p_now) else w.excused_until end,
-            still_at = case when v_step.next_state = 'paused' then w.last_position else w.still_at end,
+            excused_until = case p_event
+                when 'alert_closed_early' then least((core.alert_of_watch(w)).ended_at, p_now) else w.excused_until
+            end,
             alert_id = case when v_step.next_state = 'alarm' then core.alarm_id(w) else w.alert_id end,
             next_look_at = case when v_step.next_state <> 'ended' then p_now end,
             ended_at = case when v_step.next_state = 'ended' then p_now end
@@ -55,6 +56,11 @@ begin
         perform core.warn_walker(watch, warning, p_now);
     elsif v_step.notice is not null then
         perform core.notify_contacts_of_walk_end(watch, v_step.notice, p_now);
+    elsif p_event = 'alert_closed' and not exists (select from core.twin_watches(watch)) then
+        perform core.notify_walker_urgently(watch.user_id, 'watch_ended', jsonb_build_object(
+            'link', core.timer_link(),
+            'event', jsonb_build_object('type', 'watch', 'event', 'ended', 'link', core.timer_link())
+        ), 'first');
     end if;
 end
 $$;

@@ -19,5 +19,5 @@ end
 $$;
 
 comment on function core.clear_concerns(core.watches, timestamptz) is
-'Restarts a watch''s timers, and returns the watch. The walker''s current deviation from the route and past geofence crossings count as intended, so only a new one leads to a warning.';
+'Restarts a watch''s timers unless p_now is null, and returns the watch. The walker''s current deviation from the route and past geofence crossings count as intended, so only a new one leads to a warning.';
 grant execute on function core.clear_concerns(core.watches, timestamptz) to saferoute_api, saferoute_tasks;

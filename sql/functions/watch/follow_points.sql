@@ -87,11 +87,10 @@ begin
         watch.last_position := v_point.geom;
         watch.located_at := v_point.recorded_at;
         v_located_m := v_at_m;
-        if (watch.still_after is not null or watch.excused_until is not null)
+        if watch.still_after is not null
             and coalesce(core.metres_apart(watch.still_at, v_point.geom) > greatest(50, 2 * v_point.accuracy_m), true)
         then
-            -- A first position shows no movement, so it does not resume a paused watch.
-            watch.still_since := least(v_point.recorded_at, case when watch.still_at is null then watch.excused_until end);
+            watch.still_since := v_point.recorded_at;
             watch.still_at := v_point.geom;
         end if;
         v_seconds := date_part('epoch', v_point.recorded_at - v_anchor_at);

@@ -37,7 +37,14 @@ begin
     -- query it took 45 microseconds.
     due_at := case
         when p_watch.excused_until is null then least(v_check_in, v_overdue, v_silence, v_unlocated, v_stopped, p_watch.strayed_at, p_watch.crossed_at)
-        else least(case when v_check_in > p_watch.excused_until then v_check_in end, case when v_overdue > p_watch.excused_until then v_overdue end)
+        -- A deadline, a silence or a stop that a closed alarm has covered must not raise the next one.
+        else least(
+            case when v_check_in > p_watch.excused_until then v_check_in end,
+            case when v_overdue > p_watch.excused_until then v_overdue end,
+            case when v_located_at > p_watch.excused_until then least(v_silence, v_unlocated) end,
+            case when p_watch.still_since > p_watch.excused_until then v_stopped end,
+            p_watch.strayed_at, p_watch.crossed_at
+        )
     end;
     cause := case
         when due_at is not null and p_watch.arriving_since is not null then 'at_destination'

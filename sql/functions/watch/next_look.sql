@@ -17,7 +17,7 @@ begin
         return p_watch.starts_at;
     elsif p_watch.state in ('late', 'overdue') then
         v_due_at := greatest(p_watch.state_since + p_watch.grace, p_watch.answer_by);
-    elsif core.watch_stage(p_watch) in ('active', 'paused') then
+    elsif p_watch.state = 'active' then
         v_concern := core.next_concern(p_watch);
         -- Ignore the deadline for asking "Are you home?" once it has passed. While an alert is open, core.step_watch
         -- does not ask that question, so the deadline stays in the past. Returning it would make every run of

@@ -5,9 +5,7 @@ as $$
 declare
     v_concern record := core.next_concern(p_watch);
 begin
-    if core.watch_stage(p_watch) = 'paused' then
-        p_watch := (core.apply_watch_event(p_watch, 'heard_again', p_now)).watch;
-    elsif coalesce(v_concern.due_at > p_now, true) then
+    if coalesce(v_concern.due_at > p_now, true) then
         p_watch := (core.apply_watch_event(p_watch, 'cleared', p_now, p_reason)).watch;
     end if;
     update core.watches as w set next_look_at = p_now
@@ -18,5 +16,5 @@ end
 $$;
 
 comment on function core.settle_watch(core.watches, text, timestamptz) is
-'Re-evaluates a watch after the walker has acted on it, for example by checking in, and returns it. The caller must have locked the watch. A late or overdue watch becomes active again if no reason for a warning is left, and a paused one resumes. In any case, the next run of core.sweep_journeys will check the watch.';
+'Re-evaluates a watch after the walker has acted on it, for example by checking in, and returns it. The caller must have locked the watch. A late or overdue watch becomes active again if no reason for a warning is left. In any case, the next run of core.sweep_journeys will check the watch.';
 grant execute on function core.settle_watch(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

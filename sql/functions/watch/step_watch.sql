@@ -30,11 +30,12 @@ begin
         v_event := case when watch.starts_at <= p_now then 'started' end;
     elsif v_stage = 'alarm' then
         -- An alert that was erased also counts as over.
-        select case when a.ended_by_role <> 'walker' then 'alert_closed' when a.alert_id is null or a.ended_at is not null then 'alert_ended' end
+        select case
+            when a.ended_by_role <> 'walker' then core.closed_alarm_event(watch, a.ended_at)
+            when a.alert_id is null or a.ended_at is not null then 'alert_ended'
+        end
         into v_event
         from core.alert_of_watch(watch) as a;
-    elsif v_stage = 'paused' and v_concern is null then
-        v_event := case when watch.still_since > watch.excused_until then 'heard_again' end;
     elsif v_concern is null then
         v_event := case
             when v_stage <> 'active' then 'cleared'
@@ -47,7 +48,7 @@ begin
         v_event := case when v_stage <> 'at_door' then 'quiet_at_destination'
             when p_now >= greatest(watch.state_since + watch.grace, watch.answer_by) then 'grace_over' end;
     else
-        v_event := case when v_stage in ('active', 'paused', 'at_door') then 'concern'
+        v_event := case when v_stage in ('active', 'at_door') then 'concern'
             when p_now >= greatest(watch.state_since + watch.grace, watch.answer_by) then 'grace_over' end;
     end if;
     if v_event is null and p_now > greatest(v_known_at, watch.expected_at) + interval '24 hours' then

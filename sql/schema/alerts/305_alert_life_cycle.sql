@@ -92,6 +92,7 @@ from (
     ('duress duress_acknowledged', 'outdated', 'walker', null, '{}', '{}', null, null),
     ('active acknowledged', 'outdated', 'contact', null, '{review}', '{}', null, 'outdated'),
     ('active acknowledged duress duress_acknowledged', 'consent_changed', 'contact', null, '{review}', '{}', null, null),
+    ('active acknowledged duress duress_acknowledged', 'declined', 'contact', null, '{review}', '{}', null, 'declined'),
     ('acknowledged', 'helper_left', 'contact', 'active', '{tier}', '{tier,repeat,acknowledged,reminder,no_news}', 'helper_left', 'resumed'),
     ('duress_acknowledged', 'helper_left', 'contact', 'duress', '{tier}', '{tier,repeat,acknowledged,reminder,no_news}', 'duress', 'resumed'),
     -- The walker sees a new alert. The contacts of her hidden one, who may since have been removed, are warned again.

@@ -2,16 +2,49 @@
 create table if not exists core.reply_phrases (
     phrase text not null check (phrase <> ''),
     language text not null,
-    meaning text not null check (meaning in ('yes', 'filler', 'help', 'harmless', 'home', 'own_help')),
+    meaning text not null check (meaning in (
+        'yes', 'ok', 'coming', 'home', 'arrived', 'safe', 'no', 'cannot', 'delay', 'reason', 'detail', 'filler', 'help',
+        'harmless', 'own_help'
+    )),
     sender text not null check (sender in ('anybody', 'contact', 'walker')),
     primary key (phrase, meaning, sender)
 );
 comment on table core.reply_phrases is 'The known phrases of SMS replies. You can add rows, and reinstalling keeps them. The defaults are model-written, and no native speaker has checked them.';
 comment on column core.reply_phrases.phrase is 'The phrase. Case, accents and punctuation do not matter. {name} stands for the name of the walker who needs help.';
 comment on column core.reply_phrases.language is 'The language of the phrase. A reply may mix languages.';
-comment on column core.reply_phrases.meaning is 'yes (agreement), filler (may accompany a yes), help (a cry for help, wherever it stands in a reply) or harmless (contains a word of "help" without being a cry for help). Two more refine these (core.reply_is): home (a yes that ends the walk) and own_help (a cry that can only be for the sender).';
-comment on column core.reply_phrases.sender is 'From whom the phrase has that meaning: anybody, a contact, or a walker who was warned.';
+comment on column core.reply_phrases.meaning is 'The kind of phrase. languages/en/replies.toml explains each.';
+comment on column core.reply_phrases.sender is 'From whom the phrase has that meaning: anybody, a contact, or a walker.';
 grant select on core.reply_phrases to saferoute_tasks;
+
+create or replace view core.reply_readings as
+select
+    r.rank,
+    r.sender,
+    r.meaning,
+    r.needs::text[] as needs,
+    r.allows::text[] as allows
+from (
+    values
+    (1, 'walker', 'no', '{no}', '{ok,coming,delay,reason}'),
+    (1, 'contact', 'no', '{no}', '{reason}'),
+    (1, 'contact', 'cannot', '{cannot}', '{no,ok,reason}'),
+    (2, 'walker', 'coming', '{coming}', '{yes,ok,delay,reason}'),
+    (2, 'walker', 'coming', '{ok,reason}', '{yes,delay}'),
+    (2, 'walker', 'coming', '{yes,reason}', '{}'),
+    (2, 'contact', 'coming', '{coming}', '{yes,ok,delay}'),
+    (3, 'anybody', 'yes', '{yes}', '{}'),
+    (4, 'anybody', 'ok', '{ok}', '{yes}'),
+    (5, 'walker', 'arrived', '{arrived}', '{yes,ok}'),
+    (5, 'contact', 'found', '{yes,detail}', '{}'),
+    (6, 'walker', 'home', '{home}', '{yes,ok,arrived}'),
+    (6, 'contact', 'safe', '{safe}', '{yes,ok,detail}')
+) as r (rank, sender, meaning, needs, allows);
+comment on view core.reply_readings is
+'What a reply means, by the kinds of phrase in it. Any other combination, such as "no" with "home", means nothing.';
+comment on column core.reply_readings.rank is 'If a reply has several readings, the lowest rank wins.';
+comment on column core.reply_readings.needs is 'The kinds of phrase that the reply must have.';
+comment on column core.reply_readings.allows is 'The kinds that it may also have, beside fillers.';
+grant select on core.reply_readings to saferoute_tasks;
 
 create table if not exists core.opt_out_words (
     word text primary key check (word <> ''),

@@ -4,7 +4,8 @@ create table if not exists core.check_in_links (
     user_id uuid not null,
     journey_id uuid not null,
     made_at timestamptz not null default clock_timestamp(),
-    expires_at timestamptz not null
+    expires_at timestamptz not null,
+    question text default 'ok'
 );
 comment on table core.check_in_links is 'Check-in links in warnings to walkers. While a link is valid, the walker can also check in by replying to the warning from their own phone number.';
 comment on column core.check_in_links.digest is 'SHA-256 of the link''s token, which has 256 random bits.';
@@ -12,6 +13,8 @@ comment on column core.check_in_links.user_id is 'The walker.';
 comment on column core.check_in_links.journey_id is 'The watched walk.';
 comment on column core.check_in_links.made_at is 'When the warning was queued.';
 comment on column core.check_in_links.expires_at is 'When the link expires, half an hour after the warning''s deadline, or twelve hours after an alarm or a call for help by the link.';
+comment on column core.check_in_links.question is
+'What the message with this link asks (core.question_kinds); null if it asks nothing new.';
 create index if not exists check_in_links_user on core.check_in_links (user_id);
 create index if not exists check_in_links_expired on core.check_in_links (expires_at);
 grant select, update (expires_at) on core.check_in_links to saferoute_api;

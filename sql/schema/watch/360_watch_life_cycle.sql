@@ -32,25 +32,25 @@ from (
     values
     ('planned', 'started', 'time', 'active', null, null, null),
     ('active', 'check_in_due', 'time', 'active', null, 'check_in_due', null),
-    ('active paused at_door', 'concern', 'time', 'late', null, 'late', null),
+    ('active at_door', 'concern', 'time', 'late', null, 'late', null),
     ('late', 'grace_over', 'time', 'overdue', null, 'overdue', null),
     ('overdue', 'grace_over', 'time', 'alarm_due', null, null, null),
     -- A walker with a silent alert is not warned. The time of both warnings passes without them.
-    ('active paused late at_door overdue', 'silent_grace_over', 'time', 'alarm_due', null, null, null),
+    ('active late at_door overdue', 'silent_grace_over', 'time', 'alarm_due', null, null, null),
     ('alarm_due', 'alert_raised', 'alert', 'alarm', null, null, null),
     ('late at_door overdue alarm_due', 'cleared', 'walker', 'active', null, null, null),
-    ('active paused late overdue alarm_due', 'quiet_at_destination', 'time', 'at_door', 'at_destination', 'late', null),
+    ('active late overdue alarm_due', 'quiet_at_destination', 'time', 'at_door', 'at_destination', 'late', null),
     ('at_door', 'grace_over', 'time', 'ended', 'last_seen_at_destination', null, 'last_seen_at_destination'),
-    ('active paused late at_door overdue alarm_due alarm', 'seen_on_other_walk', 'time', 'ended', 'last_seen_at_destination', null, 'last_seen_at_destination'),
+    ('active late at_door overdue alarm_due alarm', 'seen_on_other_walk', 'time', 'ended', 'last_seen_at_destination', null, 'last_seen_at_destination'),
     ('alarm', 'alert_ended', 'alert', 'active', 'alert_ended', null, null),
-    -- If somebody else has closed an alert, only a deadline that was still ahead may raise the next one.
-    ('alarm', 'alert_closed', 'alert', 'paused', 'alert_closed', null, null),
-    ('paused', 'heard_again', 'walker', 'active', 'alert_ended', null, null),
-    ('active paused alarm', 'given_up', 'time', 'ended', 'given_up', null, null),
-    ('planned active paused late at_door overdue alarm_due alarm', 'arrived', 'walker', 'ended', 'arrived', null, 'arrived'),
-    ('planned active paused late at_door overdue alarm_due alarm', 'ended', 'walker', 'ended', 'journey_ended', null, null),
-    ('planned active paused late at_door overdue alarm_due alarm', 'ended_elsewhere', 'walker', 'ended', 'journey_ended', null, 'walk_ended'),
-    ('active paused late at_door overdue alarm_due alarm', 'ended_without_code', 'walker', 'ended', 'journey_ended', null, 'ended_without_code')
+    -- If somebody else has closed the alert, the watch goes on only for a deadline that is still ahead.
+    ('alarm', 'alert_closed_early', 'alert', 'active', 'alert_ended', null, null),
+    ('alarm', 'alert_closed', 'alert', 'ended', 'alert_closed', null, null),
+    ('active alarm', 'given_up', 'time', 'ended', 'given_up', null, null),
+    ('planned active late at_door overdue alarm_due alarm', 'arrived', 'walker', 'ended', 'arrived', null, 'arrived'),
+    ('planned active late at_door overdue alarm_due alarm', 'ended', 'walker', 'ended', 'journey_ended', null, null),
+    ('planned active late at_door overdue alarm_due alarm', 'ended_elsewhere', 'walker', 'ended', 'journey_ended', null, 'walk_ended'),
+    ('active late at_door overdue alarm_due alarm', 'ended_without_code', 'walker', 'ended', 'journey_ended', null, 'ended_without_code')
 ) as t (states, event, actor, next_state, reason, warning, notice)
 cross join string_to_table(t.states, ' ') as s (state);
 

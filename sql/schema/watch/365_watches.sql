@@ -70,7 +70,7 @@ comment on table core.watches is 'Watched walks. Only core.apply_watch_event cha
 comment on column core.watches.journey_id is 'The walk.';
 comment on column core.watches.user_id is 'The walker.';
 comment on column core.watches.state is 'One of planned (not started yet), active (all is well), late (something is not as planned, and the walker was warned), overdue (they have not responded), alarm (an alert was raised) or ended.';
-comment on column core.watches.reason is 'Why the watch is in this state. If something is wrong, it is the cause: overdue, check_in, silence, poor_positions, stopped, deviation or geofence. It is at_destination while the walker is being asked whether they are home, and alert_closed while the checks are paused. Otherwise it is the event that resolved the problem or ended the watch.';
+comment on column core.watches.reason is 'Why the watch is in this state. If something is wrong, it is the cause: overdue, check_in, silence, poor_positions, stopped, deviation or geofence. It is at_destination while the walker is being asked whether they are home. Otherwise it is the event that resolved the problem or ended the watch.';
 comment on column core.watches.state_since is 'When the watch entered this state. The watch does not escalate further until the grace period has passed since this time.';
 comment on column core.watches.starts_at is 'When the watch begins.';
 comment on column core.watches.expected_at is 'When the walker expects to arrive; null if arrival is not checked.';
@@ -109,10 +109,10 @@ comment on column core.watches.checkpoints_m is 'For a round trip, the points al
 comment on column core.watches.tell_arrival is 'Whether contacts get a message when the walker arrives.';
 comment on column core.watches.still_after is 'How long the walker may stay in one place before they are warned; null if this is not checked.';
 comment on column core.watches.still_since is 'When the walker reached still_at.';
-comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null unless still_after is set or the watch has been paused.';
+comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null unless still_after is set.';
 comment on column core.watches.failed_at is 'When the last check of the watch raised an error; null if it succeeded.';
 comment on column core.watches.was_late is 'Whether a concern has ever been due. Ending the walk then needs the cancel code, unless positions show the walker at her destination.';
-comment on column core.watches.excused_until is 'When somebody else closed the watch''s alarm. Until the walker acts or moves on, only deadlines after this time count.';
+comment on column core.watches.excused_until is 'When somebody else closed the watch''s alarm. Until the walker checks in, only concerns that began after this time count.';
 comment on column core.watches.answer_by is 'The end of the extra time that a walker gets for an answer after an outage, or while positions come from her door.';
 comment on column core.watches.heard_elsewhere_at is 'The time of the newest position of the walker''s other walks to this destination. It is read only when this walk seems silent.';
 comment on column core.watches.last_leg is 'If the route passes the destination before its end, the fraction of the route at which it last does so. It becomes null once the walker is seen beyond that point.';

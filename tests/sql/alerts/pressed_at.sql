@@ -133,7 +133,7 @@ select api.record_points('00000000-0000-7000-8000-000000000321', json_build_arra
 select is(
     pg_temp.ago(api.raise_sos(pg_temp.alert(9)), 'position_at'), 60, 'a position taken from the walk carries its own time'
 );
-select api.start_journey('00000000-0000-7000-8000-000000000322', -77.01, 38.92, started_at => now() - interval '30 minutes');
+select api.start_journey('00000000-0000-7000-8000-000000000322', -77.01, 38.92, -77, 38.92, started_at => now() - interval '30 minutes');
 select is(
     (
         select concat_ws(' ', a ->> 'lon', a ->> 'lat', a ->> 'position_from', pg_temp.ago(a, 'position_at'))

@@ -59,6 +59,7 @@ select is(pg_temp.reply('not yet'), 'not_checked_in', 'the reply "not yet" does 
 select is((select w.state from core.watches as w), 'late', 'the watch stays late after a negative reply');
 select is(pg_temp.reply('Alles gut, danke'), 'checked_in', 'an affirmative reply checks in');
 select pg_temp.warn('late', 'overdue');
+update core.watches set expected_at = now();
 create temporary table answers as
 select tasks.note_reply('twilio', '+442079460100', 'almost home') as answer;
 select

@@ -49,15 +49,8 @@ select api.resolve_by_link(tests.link('+442079460125'), news => 2);
 reset role;
 update core.alerts set shown_ended_at = now() + interval '15 minutes'
 where ended_by_role = 'contact';
-select is(
-    array(select distinct pg_temp.sweep(m) from generate_series(15, 480, 15) as m), '{active alert_closed}',
-    'a dead phone raises no new alarm after a contact has closed one'
-);
-update core.watches set heard_at = now() + interval '481 minutes', still_since = now() + interval '481 minutes';
-select is(
-    array(select pg_temp.sweep(m) from unnest('{482,493}'::integer[]) as m), '{active alert_ended,late overdue}',
-    'the watch resumes when she moves on'
-);
+select is(pg_temp.sweep(15), null, 'a watch whose deadline has passed ends with its alarm');
+select ok('00 watch_ended' = any(tests.work()), 'she is told that nothing watches her any more');
 
 select pg_temp.walk(3);
 select api.raise_sos();

@@ -57,7 +57,7 @@ reset role;
 update core.watches set expected_at = now()
 where state = 'alarm';
 select ok('00 own_alarm_resolved_by_name' = any(tests.work_after('15 minutes')), 'she is told who has closed her alarm');
-select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'paused', 'and her link does not claim that she is watched');
+select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'ended', 'and her link does not claim that she is watched');
 
 select pg_temp.sets_out();
 select tests.work_after('2 minutes');

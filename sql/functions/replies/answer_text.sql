@@ -1,0 +1,56 @@
+create or replace function core.answer_text(
+    p_channel text, p_from text, p_text text, p_at timestamptz, out answer jsonb, out delivery_ids uuid[]
+) returns record
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_reply record;
+    v_best core.questions;
+begin
+    select
+        array_agg(m.question order by m.ordinality) filter (where m.is_match) as questions,
+        array_agg(m.event order by m.ordinality) filter (where m.is_match) as events,
+        array_agg(m.meaning order by m.ordinality) filter (where m.is_match) as meanings,
+        count(distinct (m.sender, (m.question).user_id)) filter (where m.is_match) as people,
+        bool_or((m.question).state = 'waiting' or m.event = 'sos') filter (where m.is_match) as matters,
+        bool_or(core.is_good_news(m.meaning)) filter (where m.is_match) as is_good_news,
+        (array_agg(m.question order by m.ordinality) filter (where m.sender = 'walker'))[1] as own,
+        bool_or(m.sender = 'walker' and m.meaning not in ('yes', 'ok', 'arrived', 'home')) filter (where m.is_match)
+            as may_be_out
+    into v_reply
+    from core.match_reply(p_channel, p_from, p_text, coalesce(p_at, clock_timestamp())) with ordinality as m;
+    v_best := v_reply.questions[1];
+
+    if v_best.kind is null then
+        answer := '{"result": "unknown"}';
+    elsif v_reply.people > 1 and v_reply.matters then
+        select w.answer, w.delivery_ids into answer, delivery_ids
+        from core.ask_whom(v_reply.questions, v_reply.meanings) as w;
+    elsif v_best.contact_id is null then
+        answer := core.answer_walker(v_best, v_reply.events[1], v_reply.meanings[1], p_text, p_at);
+    else
+        -- One reply answers all open alerts of a walker.
+        for v_nth in reverse cardinality(v_reply.questions)..1 loop
+            continue when v_nth > 1 and (v_reply.questions[v_nth].state, v_reply.questions[v_nth].is_drill)
+                <> ('waiting', v_best.is_drill);
+            answer := core.answer_contact(v_reply.questions[v_nth], v_reply.events[v_nth], p_channel, false, p_at);
+            delivery_ids := delivery_ids || v_reply.questions[v_nth].delivery_id;
+        end loop;
+    end if;
+
+    -- Whatever else they answer, her words may be bad news about herself.
+    perform core.keep_watching((v_reply.own).user_id) where v_reply.may_be_out;
+    perform core.pass_on_text((v_reply.own).user_id, p_text, p_at)
+    where v_reply.is_good_news is not true and answer ->> 'result' not in ('sos_raised', 'sos_alone');
+    if core.is_hiding((v_reply.own).user_id) then
+        answer := null;
+    end if;
+end
+$$;
+
+comment on function core.answer_text(text, text, text, timestamptz) is
+'Acts on a text from a number or chat. Returns our answer, which is null during the sender''s own silent alert, and '
+'the messages that it refers to. If the text fits two people, we ask who is meant. The caller must have locked the '
+'walkers.';
+grant execute on function core.answer_text(text, text, text, timestamptz) to saferoute_tasks;

@@ -1,0 +1,41 @@
+create or replace function core.cry_in(p_text text, p_sender text, p_name text) returns text
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+set jit = off
+as $$
+declare
+    v_length constant integer := regexp_count(core.reply_words(p_text), ' ');
+    v_sad constant integer := regexp_count(core.reply_words(p_text), '[\u2639\U0001f622\U0001f62d\U0001f631]');
+    v_found record;
+begin
+    with phrases as materialized (select p.* from core.phrases_in(p_text, p_sender, p_name) as p),
+
+    meant as (
+        -- "Help" is no cry within "I don't need help".
+        select p.* from phrases as p
+        where not exists (
+            select from phrases as o
+            where o.meaning not in ('help', 'own_help') and o.span @> p.span and o.span <> p.span
+        )
+    )
+
+    select
+        bool_or(m.meaning in ('help', 'own_help')) as has_cry,
+        max(upper(m.span) - lower(m.span)) filter (where m.meaning = 'own_help') as own_words,
+        count(distinct n) filter (where m.meaning = 'own_help' or (m.meaning, m.sender) = ('filler', 'anybody'))
+            + v_sad = v_length as says_no_more
+    into v_found
+    from meant as m, generate_series(lower(m.span), upper(m.span) - 1) as n;
+
+    return case
+        when p_sender = 'walker' and (v_found.own_words > 1 or v_found.own_words = 1 and v_found.says_no_more)
+            then 'own_help'
+        when v_found.has_cry then 'help'
+    end;
+end
+$$;
+
+comment on function core.cry_in(text, text, text) is
+'Returns help if a reply has a cry for help anywhere, own_help if that can only be a walker''s own, and otherwise '
+'null.';
+grant execute on function core.cry_in(text, text, text) to saferoute_tasks;

@@ -1,0 +1,43 @@
+create or replace function core.match_reply(p_channel text, p_from text, p_text text, p_at timestamptz)
+returns table (question core.questions, sender text, meaning text, event text, is_match boolean)
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+set jit = off
+as $$
+begin
+    return query
+    with ranked as (
+        select
+            o.question, (o.question).*, o.sender, r.meaning, coalesce(a.event, 'explain') as event,
+            case
+                when r.is_named then 1
+                when o.is_current and a.rank is not null then a.rank
+                -- The reply answers nothing, so we explain the most urgent question.
+                when o.is_current and (o.question).state = 'waiting' then 4
+                when (o.question).state = 'open' then 5
+                else 6
+            end as rank
+        from core.open_questions(p_channel, p_from, p_at) as o
+        cross join core.reply_to(o.question, o.sender, p_text) as r
+        cross join lateral (
+            -- A reply ends something only if it would do so for every question that it may have been written for.
+            select t.event, t.rank
+            from unnest(o.kinds) with ordinality as k (kind, nth)
+            left join core.answers as t on k.kind = t.kind and r.meaning = t.meaning
+            order by t.event in ('arrive', 'close') is true, k.nth
+            limit 1
+        ) as a
+    )
+
+    select r.question, r.sender, r.meaning, r.event, r.rank = min(r.rank) over ()
+    from ranked as r
+    order by
+        r.rank asc, array_position('{waiting,open,closed}', r.state) asc, r.is_drill and r.state = 'waiting' asc,
+        r.asked_at desc, r.event = 'explain' asc;
+end
+$$;
+
+comment on function core.match_reply(text, text, text, timestamptz) is
+'Matches a text with its sender''s open questions. Returns all of them, the best first, each with the event that the '
+'text would be. is_match marks those that fit equally well.';
+grant execute on function core.match_reply(text, text, text, timestamptz) to saferoute_tasks;

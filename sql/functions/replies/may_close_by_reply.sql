@@ -1,0 +1,20 @@
+create or replace function core.may_close_by_reply(p_alert core.alerts) returns boolean
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    return p_alert.cause <> 'sos' and not p_alert.is_duress and not exists (
+        -- The reply may be about her other alert.
+        select from core.alerts as a
+        where a.user_id = p_alert.user_id and a.alert_id <> p_alert.alert_id and not a.is_drill
+            and coalesce(a.ended_at > now() - core.reply_delay(), true)
+    ) and not exists (
+        select from core.alert_settings as s where s.user_id = p_alert.user_id and s.cancel_code_digest is not null
+    );
+end
+$$;
+
+comment on function core.may_close_by_reply(core.alerts) is
+'Returns whether a contact''s "she is safe" may end an alert. A sender''s number can be forged, so it ends only the '
+'alarm of a watch, and only if the walker has no cancel code.';
+grant execute on function core.may_close_by_reply(core.alerts) to saferoute_tasks;
