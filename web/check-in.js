@@ -93,7 +93,15 @@ function isAboutArrival() {
   return warning.reason === "overdue" || warning.reason === "at_destination";
 }
 
+// Somebody else has closed the alarm, which ended the watch. She may still be out.
+function isUnwatched() {
+  return warning.state === "ended" && warning.reason === "alert_closed";
+}
+
 function title() {
+  if (isUnwatched()) {
+    return words.unwatched;
+  }
   if (warning.state === "warned") {
     return isAboutArrival() ? words.ask_home : words.ask_fine;
   }
@@ -106,8 +114,8 @@ function explanation() {
     var advice = !isCalling() || !warning.has_contacts ? "" : (isDenied ? words.no_location : words.keep_open) + " ";
     return advice + (warning.can_end ? words.end_alarm : words.end_in_app);
   }
-  if (warning.state === "paused") {
-    return words.paused;
+  if (isUnwatched()) {
+    return words.unwatched_why;
   }
   if (!warning.due_at || warning.state === "ended") {
     return "";
@@ -119,7 +127,7 @@ function explanation() {
 }
 
 function offered() {
-  if (isHelpUnsent) {
+  if (isHelpUnsent || isUnwatched()) {
     return ["help"];
   }
   if (warning.state === "alarm") {
@@ -133,14 +141,14 @@ function draw() {
   var isAlarm = warning.state === "alarm";
   document.title = title();
   put("title", document.title);
-  element("banner").className =
-    "banner " + (isAlarm ? "alarm" : warning.state === "warned" || warning.state === "paused" ? "caution" : "good");
+  element("banner").className = "banner " + (isAlarm ? "alarm" : warning.state === "warned" || isUnwatched() ? "caution" : "good");
   put("why", (isAlarm || warning.state === "warned") && words["why_" + warning.reason] ? words["why_" + warning.reason] : "");
   put("outcome", (offered()[0] === "end_anyway" ? words.still_away + " " : "") + explanation());
   element("code-field").hidden = !warning.needs_code || isHelpUnsent;
   element("home").className = isAboutArrival() ? "first" : "";
   element("fine").className = warning.state === "warned" ? "first" : "";
   showEmergencyNumber(warning.emergency_number);
+  put("timer", isUnwatched() && !isHelpUnsent ? words.start_timer : "");
   offer(offered());
 }
 

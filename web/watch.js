@@ -35,10 +35,6 @@ function isQuiet() {
   return walk.state === "active" && walk.position && since(walk.position.recorded_at) > OLD_MS;
 }
 
-function isPaused() {
-  return walk.state === "active" && walk.reason === "alert_closed";
-}
-
 function sentence() {
   var cause = walk.alert || walk.reason;
   var concern = cause === "deviation" && walk.is_riding ? words.wrong_way : words["concern_" + cause];
@@ -52,9 +48,6 @@ function sentence() {
     var text = (walk.ended_at || walk.reason !== "arrived") && words["ended_" + walk.reason];
     return fill(text || words.ended, { time: walk.ended_at && clock(walk.ended_at, walk.time_zone) });
   }
-  if (isPaused()) {
-    return words.paused;
-  }
   if (walk.state === "active" && !walk.position) {
     return words.unheard;
   }
@@ -64,6 +57,9 @@ function sentence() {
   if (walk.state === "active" && !walk.reason) {
     // The server is not monitoring this walk, so the page cannot say that all is well.
     return words.walking;
+  }
+  if (walk.reason === "alert_ended" && walk.expected_at && since(walk.expected_at) > 0) {
+    return words.walking; // The alarm is over, but she is still late.
   }
   if (walk.state === "active" && walk.is_riding) {
     return words.active_riding;
@@ -133,14 +129,17 @@ function tone() {
     return "alarm";
   }
   if (walk.state === "ended") {
-    return { arrived: "good", last_seen_at_destination: "caution" }[walk.reason] || "";
+    return { arrived: "good", last_seen_at_destination: "caution", alert_closed: "caution" }[walk.reason] || "";
   }
-  return walk.state === "late" || isQuiet() || isPaused() ? "caution" : "";
+  return walk.state === "late" || isQuiet() ? "caution" : "";
 }
 
 // Returns a sentence about the arrival time. It uses the actual time if the walk has ended, otherwise the estimate, and without an estimate
 // the time that the walker set.
 function arrival() {
+  if (walk.reason === "alert_closed") {
+    return ""; // Only the watch has ended, and she may still be walking.
+  }
   // Use the estimate only if it is still in the future and the walk is going as planned.
   var hasEstimate = walk.eta && since(walk.eta) < 0 && !tone();
   var name = walk.ended_at ? "ended_at" : hasEstimate ? "eta" : "expected_at";

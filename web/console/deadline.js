@@ -2,6 +2,7 @@
 // The headline of a running watch: the time at which the walker is checked on.
 
 import { byId, say } from "./dom.js";
+import { deadlineOf } from "./due.js";
 import { recall } from "./preferences.js";
 import { tracking } from "./tracking.js";
 import { clock, fromNow, t } from "./words.js";
@@ -10,7 +11,7 @@ import { clock, fromNow, t } from "./words.js";
 export function deadline() {
   const { walk, watch } = tracking;
   if (watch) {
-    return watch.arrival_due_at ?? watch.expected_at;
+    return deadlineOf(watch);
   }
   const stored = recall("deadline");
   return walk && stored?.journey_id === walk.journey_id ? stored.at : null;
@@ -19,9 +20,8 @@ export function deadline() {
 export function drawDeadline() {
   const { watch, queuedDeadline } = tracking;
   const at = deadline();
-  const isExcused = watch?.reason === "alert_closed" && Date.parse(watch.arrival_due_at) <= Date.parse(watch.state_since);
   byId("deadline").hidden = watch ? watch.state === "alarm" && !watch.isSilent : !at;
-  byId("watch-times").hidden = !at || isExcused;
+  byId("watch-times").hidden = !at;
   if (at) {
     say(byId("deadline-time"), clock(at));
     say(byId("deadline-left"), fromNow(at));

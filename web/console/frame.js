@@ -78,12 +78,17 @@ async function askToSignOut() {
 /** Draw the bar that shows the current walk on pages other than /walk. */
 function drawWalkBar() {
   const bar = byId("walk-bar");
-  bar.hidden = !tracking.walk;
+  bar.hidden = !tracking.walk && !tracking.ended?.isUnwatched;
+  bar.setAttribute("href", tracking.walk ? "/walk" : "/walk#timer");
   if (tracking.walk) {
     const { told = "", text, isFine } = watchState();
     say(byId("walk-bar-to"), walkTitle(tracking.walk));
     say(byId("walk-bar-state"), `${told} ${text}`.trim());
     bar.classList.toggle("fine", isFine);
+  } else if (!bar.hidden) {
+    say(byId("walk-bar-to"), t("unwatched"));
+    say(byId("walk-bar-state"), t("unwatched_why"));
+    bar.classList.remove("fine");
   }
 }
 

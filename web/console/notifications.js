@@ -26,9 +26,9 @@ export async function showNotification({ title, body, id, event, link = event?.l
     requireInteraction: true,
     vibrate: isCalm ? undefined : [400, 200, 400, 200, 400],
     icon: new URL("./icon-192.png", import.meta.url).href,
-    // A check-in answers neither an alarm nor "Are you home?", so those notifications only open their page.
+    // A check-in does not answer an alarm, the end of a watch or "Are you home?", so those notifications only open their page.
     actions:
-      words && link && event.event !== "alarm" && event.reason !== "overdue"
+      words && link && !["alarm", "ended"].includes(event.event) && event.reason !== "overdue"
         ? [{ action: "check-in", title: event.reason === "at_destination" ? words.arrived : words.ok }]
         : [],
     data: isAboutContact ? "/contacts" : link,

@@ -9,6 +9,7 @@ import { onPerson } from "./account.js";
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
+import { deadlineOf } from "./due.js";
 import { outbox } from "./outbox.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
 import { remember } from "./preferences.js";
@@ -69,7 +70,10 @@ export const tracking = {
   trackedAt: 0,
   /** The alert that she has just ended. The watch takes some seconds to follow. */
   endedAlertId: "",
-  /** The walk that has just ended. @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number, wasWatched: boolean} | null} */
+  /**
+   * The walk that has just ended. With `isUnwatched`, only its watch has, because somebody else has closed the alarm.
+   * @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number, wasWatched: boolean, isUnwatched: boolean} | null}
+   */
   ended: null,
 };
 
@@ -121,7 +125,7 @@ async function takeWatch(watch) {
     return;
   }
   tracking.watch = watch;
-  remember("deadline", { journey_id: watch.journey_id, at: watch.arrival_due_at ?? watch.expected_at });
+  remember("deadline", { journey_id: watch.journey_id, at: deadlineOf(watch) });
   tracking.failure = null;
   if (watch.state === "ended") {
     // The end of a walk needs no code at its destination.
@@ -265,7 +269,7 @@ function follow(walk, watch = null) {
 async function finish(hasArrived, at, wasWatched = true) {
   if (tracking.walk) {
     const { journey_id, isElsewhere } = tracking.walk;
-    tracking.ended = { journey_id, isElsewhere, hasArrived, at, wasWatched };
+    tracking.ended = { journey_id, isElsewhere, hasArrived, at, wasWatched, isUnwatched: tracking.watch?.reason === "alert_closed" };
     endedIds.add(journey_id);
     remember("deadline", null);
     follow(null);

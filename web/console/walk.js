@@ -60,6 +60,12 @@ async function followLink() {
 async function drawEnded() {
   const isWaiting = (await outbox.waiting()).some(({ name }) => name === "end_journey");
   const { ended } = tracking;
+  byId("offer-timer").hidden = !ended?.isUnwatched;
+  if (ended?.isUnwatched) {
+    say(byId("ended"), `${t("unwatched")} ${t("unwatched_why")}`);
+    byId("ended").className = "state";
+    return;
+  }
   const outcome = ended ? t(ended.hasArrived ? "arrived_at" : "walk_ended", { time: clock(ended.at) }) : "";
   const problem = isWaiting ? t("end_not_sent") : ended?.wasWatched === false ? t("never_watched") : "";
   say(byId("ended"), problem || outcome);
@@ -119,6 +125,10 @@ followLink();
 drawEnded();
 showWalker(false);
 addEventListener("hashchange", followLink);
+byId("offer-timer").onclick = () => {
+  chooseMode("timer");
+  byId("mode-timer").focus();
+};
 byId("find-help").onclick = showHelpNearby;
 byId("centre").onclick = () => {
   followWalker(true);

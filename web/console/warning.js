@@ -4,6 +4,7 @@
 import { buttonsReportingTo } from "./buttons.js";
 import { now } from "./clock.js";
 import { byId, dialogById, say } from "./dom.js";
+import { isExcused } from "./due.js";
 import { askToEndWalk } from "./end-walk.js";
 import { callForHelp } from "./help.js";
 import { ring } from "./sound.js";
@@ -31,7 +32,7 @@ function currentWarning() {
     const deadline = t(isAtDoor ? "deadline_at_door" : watch.would_tell.length ? "deadline" : "tell_nobody", { time });
     return { id: watch.state_since, cause: watch.is_riding && watch.reason === "deviation" ? "ride" : watch.reason, deadline };
   }
-  if (watch?.state === "active" && watch.reason !== "alert_closed" && Date.parse(watch.next_check_in_at) - now() < REMINDER_MS) {
+  if (watch?.state === "active" && !isExcused(watch, watch.next_check_in_at) && Date.parse(watch.next_check_in_at) - now() < REMINDER_MS) {
     return { id: watch.next_check_in_at, cause: "check_in", deadline: t("deadline_check_in", { time: clock(watch.next_check_in_at) }) };
   }
   return null;

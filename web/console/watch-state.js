@@ -79,9 +79,6 @@ export function watchState() {
   if (watch.state === "alarm" && !watch.isSilent) {
     return { text: t(watch.would_tell.length ? "state_alarm" : "help_nobody"), isFine: false };
   }
-  if (watch.reason === "alert_closed") {
-    return { text: t("state_paused"), isFine: false };
-  }
   const position = screenProblem() ? { text: `${positionState().text} ${t(screenProblem())}`, isFine: false } : positionState();
   const unreachable = unreachableText(watch.unreachable);
   const isFine = position.isFine && !unreachable && watch.would_tell.length > 0 && watch.state === "active";

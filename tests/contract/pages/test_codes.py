@@ -95,10 +95,10 @@ async def test_a_walk_that_was_late_keeps_needing_the_code(town: Town, phone: Ph
     change_watch(town, phone.walker, "concern", "stopped")
     await wake(page)
     await expect(page.get_by_role("alertdialog")).to_contain_text("You haven’t moved for a while.")
-    for event in ("silent_grace_over", "alert_raised", "alert_closed"):
+    for event in ("silent_grace_over", "alert_raised", "alert_closed_early"):
         change_watch(town, phone.walker, event)
     await wake(page)
-    await expect(page.locator("#watch-state")).to_contain_text("Our checks are paused")
+    await expect(page.get_by_role("alertdialog")).to_be_hidden()
     town.call("check_in", phone.walker, journey_id=str(of_watch(town, phone, "journey_id")))
     await phone.move(*HOME)
     await page.reload()

@@ -317,3 +317,9 @@ async def test_a_warning_arrives_as_a_push_notification_whose_button_checks_in(
         await browser.send("ServiceWorker.deliverPushMessage", push | {"data": json.dumps(news)})
     shown = "async () => (await registration.getNotifications()).map((n) => [n.data, n.vibrate])"
     assert await worker.evaluate(shown) == [["/contacts", []]]
+
+    # A watch that has ended takes no check-in.
+    end = {"event": {"type": "watch", "event": "ended", "link": "/walk#timer"}}
+    async with page.expect_event("console", lambda line: line.text == "pushed"):
+        await browser.send("ServiceWorker.deliverPushMessage", push | {"data": json.dumps(end)})
+    assert ["/walk#timer", []] in await worker.evaluate(shown.replace("vibrate", "actions"))

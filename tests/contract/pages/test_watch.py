@@ -39,9 +39,9 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     for events, reason, text in (
         (["concern"], "stopped", "Has stopped moving."),
         (
-            ["silent_grace_over", "alert_raised", "alert_closed"],
+            ["silent_grace_over", "alert_raised", "alert_closed_early"],
             None,
-            "checks of this walk are paused",
+            "Still walking",
         ),
     ):
         for event in events:
