@@ -100,8 +100,30 @@
     tap = null;
   }
 
+  // The first tap may open another page, on which the second one lands.
+  function handTapOn() {
+    try {
+      sessionStorage.setItem("tap", JSON.stringify(tap && { x: tap.x, y: tap.y, at: tap.at, seen: [] }));
+    } catch (_error) {
+      // The browser refuses storage, so the next page takes every tap.
+    }
+  }
+
+  function takeTapOver() {
+    try {
+      // A reload or a step back was not caused by that tap.
+      tap = performance.navigation.type === 0 ? JSON.parse(sessionStorage.getItem("tap") || "null") : null;
+      sessionStorage.removeItem("tap");
+    } catch (_error) {
+      // The browser refuses storage.
+    }
+    settleNewControls();
+  }
+
   // Browsers from before 2016 lack `closest`, and take every tap.
   if ("closest" in document.body) {
+    takeTapOver();
+    addEventListener("pagehide", handTapOn);
     addEventListener("click", noteTap, true);
     addEventListener("scroll", settleNewControls, true);
     // The finger has moved on: it presses again, or it scrolls.

@@ -12,7 +12,9 @@ from tests.contract.pages.steps import (
     START,
     TIMER,
     alerts,
+    change_watch,
     fall_asleep,
+    leave_route,
     of_watch,
     set_out,
     settle_in,
@@ -20,8 +22,10 @@ from tests.contract.pages.steps import (
     sweep,
     wake,
 )
+from tests.contract.pages.test_safety import HERS, LAST, intruded
 from tests.support.console import Phone
-from tests.support.served_town import Town
+from tests.support.served_town import PASSWORD, Town
+from tests.support.serving import bearer
 
 # From the next tap until release(), this records what is pressed, and holds back the timers of 0.3
 # to 1 s. release() runs them at once, which saves the test from waiting.
@@ -47,6 +51,7 @@ OFFERED = """() => [...document.querySelectorAll("main button, dialog button")]
   .filter((button) => button.checkVisibility({visibilityProperty: true}) && !button.disabled)
   .map((button) => button.ariaLabel ?? button.textContent)"""
 DIALOG = "dialog[open]"
+NO_DIALOG = "body:not(:has(dialog[open]))"
 STEPPERS = ("Earlier", "Later")
 
 
@@ -73,6 +78,11 @@ class ShakyHand:
             await page.mouse.click(*await page.evaluate("spot"))
             assert await page.evaluate("release()") == [name] * (1 + (name in STEPPERS))
             self.tapped.add(name)
+
+    async def fill(self, **fields: str) -> None:
+        """Type into the fields with these ids."""
+        for name, text in fields.items():
+            await self.phone.page.locator(f"#{name.replace('_', '-')}").fill(text)
 
     @property
     def untapped(self) -> set[str]:
@@ -166,3 +176,139 @@ async def test_sos_works_at_once_after_another_tap(town: Town, phone: Phone) -> 
     await phone.button("Not now").click(position={"x": 300, "y": 45})
     async with phone.page.expect_request("**/raise_sos"):
         await phone.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + 5)
+
+
+async def test_a_detour_and_a_closed_alarm(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    town.call("set_alert_settings", phone.walker, cancel_code="1234")
+    await set_out(town, phone, "screen")
+    await leave_route(town, phone)
+    await hand.tap("New route", until="body:not(:has(#reroute:visible))")
+    journey_id = str(of_watch(town, phone, "journey_id"))
+    town.call("continue_walk", phone.walker, journey_id=journey_id, device_id=str(uuid.uuid4()))
+    await wake(phone.page)
+    await hand.tap("Continue here", until="body:has(#continue[hidden])")
+    change_watch(town, phone.walker, "concern", "stopped")
+    for event in ("silent_grace_over", "alert_raised", "alert_closed"):
+        change_watch(town, phone.walker, event)
+    await wake(phone.page)
+    await hand.tap("Start a timer", "Start", "I’m home", until=DIALOG)
+    await hand.tap("End the walk", "End without the code", until="#ended")
+
+
+async def test_signing_in_and_the_account(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    mailbox = f"{phone.walker.person}@mail.example"
+    await phone.page.goto(f"{phone.url}/settings")
+    await hand.tap("Sign in", "Not now", until=NO_DIALOG)
+    for opener, purpose, submit, password in (
+        ("New account", "sign_up", "New account", PASSWORD),
+        ("Forgot your password?", "reset_password", "New password", HERS),
+    ):
+        await hand.tap("Sign in", opener, until="#sign-in-go:text('Send')")
+        await hand.fill(address=mailbox)
+        await hand.tap("Send me a code", until="#code")
+        await hand.fill(code=town.one(LAST, "code", mailbox, purpose), password=password)
+        await hand.tap(submit, until="#signed-in-as")
+        if purpose == "reset_password":
+            await hand.tap("Not now", until=NO_DIALOG)
+        await hand.tap("Sign out", until="#enter")
+    await hand.tap("Sign in", until=DIALOG)
+    await hand.fill(address=mailbox, password=HERS)
+    await hand.tap("Sign in", "Delete my account", "Keep my account", until=NO_DIALOG)
+    await hand.tap("Delete my account", until=DIALOG)
+    await hand.fill(delete_password=HERS)
+    await hand.tap("Delete permanently", until="#deleted")
+
+
+@pytest.mark.parametrize("browser", ["chromium"], indirect=True)
+async def test_the_settings(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    await phone.move(*START)
+    await phone.page.context.grant_permissions(["notifications"], origin=phone.url)
+    await phone.sign_in()
+    await phone.page.goto(f"{phone.url}/settings")
+    await hand.tap("Set a cancel code", until="#codes")
+    await hand.fill(new_cancel_code="1234", new_duress_code="4321")
+    await hand.tap("Save codes", until="#codes-saved")
+    for removal in ("Remove the duress code", "Remove both codes"):
+        await hand.tap("Change codes", until="#codes")
+        await hand.fill(current_code="1234")
+        await hand.tap(removal, until="#codes-saved")
+    await hand.tap("End any open alerts", until="#all-clear-state")
+    await hand.tap("Turn on notifications", "Turn off", until="text=Turn on notifications")
+    await hand.tap("Connect a tracker app", until=".qr")
+    await hand.tap("Done", "Remove: My phone", "Not now", "Remove: My phone", until=DIALOG)
+    await hand.tap("Remove", until="main:has(#tracker-list:empty)")
+    await hand.tap("Use my location", until="#place")
+    await expect(phone.page.locator("#place")).not_to_be_empty()
+    await hand.tap("Save place", "Remove: Home", until="main:has(#place-rows:empty)")
+    await hand.tap("Download my data", until="#export-state")
+    assert hand.untapped == {"Delete my account", "See who has access"}  # Other tests tap these.
+
+
+async def test_a_second_tap_that_lands_on_the_next_page(phone: Phone) -> None:
+    page = phone.page
+    await phone.sign_in()
+    await page.goto(f"{phone.url}/settings")
+    await page.add_init_script(f"({HOLD_TIME})(); dispatchEvent(new Event('mouseup'))")
+    await page.locator("#codes-open").wait_for()
+    box = await phone.button("See who has access").bounding_box()
+    x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+    await page.mouse.click(x, y)
+    # What lies under the finger depends on her lists, so put a button there.
+    await phone.button("Remove everything…").evaluate(
+        """(button, y) => {
+          button.style.translate = `0 ${y - 10 - button.getBoundingClientRect().top}px`;
+          button.parentNode.append(button);
+        }""",
+        y,
+    )
+    await page.mouse.click(x, y)
+    assert await page.evaluate("release()") == []
+    await page.mouse.click(x, y)
+    await expect(page.locator(DIALOG)).to_be_visible()
+
+
+async def test_the_safety_check(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    number, _, _ = await intruded(town, phone.page)
+    await phone.page.goto(town.one(LAST, "link", number, "new_address"))
+    await hand.fill(undo_password=HERS)
+    await hand.tap("Undo the change", until="#check")
+    reset, mailbox = "Remove the code in 24 hours", f"{phone.walker.person}@mail.example"
+    await hand.tap(reset, until=DIALOG)
+    await hand.tap(reset, "Keep my code", until=f"#reset:text('{reset}')")
+    await hand.tap("Remove: Mum", "Not now", "Remove: My phone", until=DIALOG)
+    await hand.tap("Remove access", until="#lists:not(:has-text('My phone'))")
+    await hand.tap("Remove everything…", until=DIALOG)
+    await hand.fill(end_password=HERS)
+    await hand.tap("Remove access", until="#lists:not(:has-text('Mum'))")
+    await hand.fill(change_old=HERS, change_new=PASSWORD, add_address=mailbox)
+    await hand.tap("Change password", until="#outcome:text('has been changed')")
+    await hand.tap("Send me a code", until="#add-code")
+    await hand.fill(add_code=town.one(LAST, "code", mailbox, "verify"), add_password=PASSWORD)
+    await hand.tap("Add", until=f"#lists:has-text('{mailbox}')")
+    assert hand.untapped == {"Hide page"}  # It leaves the site, and never waits.
+
+
+async def test_reporting_and_moderating(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    page = phone.page
+    await phone.move(*START)
+    await phone.sign_in()
+    await page.goto(f"{phone.url}/report")
+    await page.get_by_label("Somebody followed me").check()
+    await hand.tap("Use my location", until="#place")
+    await expect(page.locator("#place")).not_to_be_empty()
+    await hand.tap("Send", until="#reports li")
+
+    await page.goto(f"{phone.url}/operate")
+    await hand.fill(token=bearer("web_operator", sub=str(uuid.uuid4()))["Authorization"].split()[1])
+    await hand.tap("Open", until="#activity li >> nth=0")
+    await page.goto(f"{phone.url}/report#moderate")
+    for decision, tab in (("Refuse", "Refused"), ("Accept", "Accepted")):
+        await page.get_by_label("Reason").fill("Thank you.")
+        await hand.tap(decision, until="text=Nothing is waiting")
+        await hand.tap(tab, until=".incident >> nth=0")
+        if decision == "Refuse":
+            await hand.tap("Reopen", "Waiting (1)", until=".incident")
+    await page.goto(f"{phone.url}/report")
+    await hand.tap("Withdraw", until=".tag.withdrawn")
+    assert len(town.call("my_incident_reports", phone.walker)) == 1
+    assert hand.untapped == {"Waiting (0)"}
