@@ -4,6 +4,6 @@ alter table if exists core.check_in_links add column if not exists question text
 -- squawk-ignore ban-drop-constraint
 alter table if exists core.reply_phrases drop constraint if exists reply_phrases_meaning_check,
 add constraint reply_phrases_meaning_check check (meaning in (
-    'yes', 'ok', 'coming', 'home', 'arrived', 'safe', 'no', 'cannot', 'delay', 'reason', 'detail', 'filler', 'help',
-    'harmless', 'own_help'
+    'yes', 'ok', 'coming', 'home', 'arrived', 'safe', 'no', 'missing', 'cannot', 'delay', 'reason', 'detail',
+    'filler', 'help', 'harmless', 'own_help'
 )) not valid;

@@ -96,7 +96,8 @@ from (
 ) as s (language, notice, long_notice, ok_or_link, only_link, home, is_safe, thanks, keys)
 cross join lateral (
     values
-    ('{arrival_due,are_you_home,own_alarm_raised,reply_not_ended}'::text[], 'sms', s.notice, s.home),
+    ('{arrival_due,are_you_home,own_alarm_raised}'::text[], 'sms', s.notice, s.home),
+    ('{reply_not_ended,reply_unclear,reply_you_or_other}', 'sms', s.notice, s.home),
     ('{reminder}', 'sms', s.notice, s.is_safe),
     ('{reply_acknowledged}', 'sms', s.notice, s.thanks),
     ('{reminder}', 'voice', s.long_notice, s.keys)

@@ -3,13 +3,23 @@
 from functools import partial
 
 from tests.evenings import words
+from tests.evenings.evening import degrees
 from tests.evenings.record import GRACE_S, WARNINGS
 from tests.evenings.walker import HOME, Walker
+from tests.life_cycle.walker import DURESS_CODE
 
 ASKED = WARNINGS | {"are_you_home", "own_alarm_raised"}
 
 
 class Answerer(Walker):
+    def _hear(self, answer, channel):
+        """Do as we ask, if we could not tell at her door whether she is home."""
+        heard = super()._hear(answer, channel)
+        is_doubted = heard.template in ("reply_not_checked_in", "reply_unknown", "reply_which")
+        if is_doubted and heard.offers("HOME") and abs(self.place) < 120:
+            self.evening.plan(self.evening.now + 130, partial(self.says_home, "sms"))
+        return heard
+
     def is_robbed(self, by="phone"):
         """Let somebody without her code answer her warning and end her walk."""
         warning = self.read(self.name, WARNINGS)
@@ -21,6 +31,7 @@ class Answerer(Walker):
             self.text(words.HOME)
         elif by == "link":
             self._by_link(warning, "home", code="0000")
+            self._by_link(warning, "home")
         else:
             end = partial(self.rpc, "end_journey", journey_id=self.walks[-1], arrived=True)
             self.evening.send(end)
@@ -81,15 +92,35 @@ class Answerer(Walker):
 
         self.evening.on_message.append(react)
 
-    def gives_up(self):
-        """Stay out, and end her walk with the button for an arrival."""
-        if self.walks and abs(self.place) > 600 and not (self.is_dead or self.is_locked):
+    def gives_up(self, by_mistake=False, forced=False):
+        """End her walk away from home, perhaps with the button for an arrival."""
+        if self.walks and abs(self.place) > (600 if by_mistake else 120) and not self.is_dead:
             self._upload()
-            given = {"journey_id": self.walks[-1], "arrived": True, "code": self.code}
-            self.evening.send(partial(self.rpc, "end_journey", **given))
+            code, warning = DURESS_CODE if forced else self.code, self.read(self.name, WARNINGS)
+            given = {"journey_id": self.walks[-1], "arrived": by_mistake or None, "code": code}
+            if forced and warning:
+                self.evening.send(partial(self._by_link, warning, "home", code=code))
+            else:
+                self.evening.send(partial(self.rpc, "end_journey", **given))
+            if forced:
+                self.evening.note("ended", self.name, made=self.evening.now, is_forced=True)
             self.ahead = []
             for walk in self.record.of(self.name, "set_out"):
                 walk.kind = "gave_up"
+
+    def runs_errand(self):
+        """Start and finish another walk, to a place near where she is."""
+        walk, at = self.evening.new_id(), degrees(self.place)
+        ends = {f"{end}_{axis}": at[axis] for end in ("from", "to") for axis in at}
+        self.rpc("start_journey", journey_id=walk, **ends)
+        self.rpc("watch_journey", journey_id=walk)
+        self.rpc("end_journey", journey_id=walk, arrived=True, code=self.code)
+
+    def is_robbed_early(self):
+        """Let somebody without her code end her walk far from home, before any warning."""
+        if self.walks and self.code and abs(self.place) > 600 and not self.is_locked:
+            self.goes_missing()
+            self.evening.send(partial(self.rpc, "end_journey", journey_id=self.walks[-1]))
 
     def says_home(self, by="phone", **network):
         if not self.is_home or not self.walks:
@@ -99,7 +130,7 @@ class Answerer(Walker):
 
         def answered(answer):
             if "code" not in answer:
-                self.evening.note("said_home", self.name, made=made)
+                self.evening.note("said_home", self.name, made=made, by=by)
 
         def follow_link(heard):
             if not self.code:

@@ -13,7 +13,7 @@ _TRACKER_SOS = "select alert from tasks.raise_tracker_sos(%s, %s, %s, %s)"
 class Caller(Answerer):
     def __init__(self, *given, **traits) -> None:
         super().__init__(*given, **traits)
-        self._link = None
+        self._link, self._forced_code = None, DURESS_CODE
         self._screens = {}
         """The alert that each device shows."""
 
@@ -87,11 +87,43 @@ class Caller(Answerer):
             self.rpc("remove_contact", contact_id=contact["contact_id"])
         self.evening.send(lambda: None)
 
+    def is_impersonated(self):
+        """Let somebody who has her phone, but no code, say that she is home after her SOS."""
+        if self.record.of(self.name, "pressed") and (asked := self.read(self.name, ASKED)):
+            self._by_link(asked, "home", code="0000")
+            self.text("I'm home")
+
+    def enters_duress_code(self):
+        """Enter the duress code although no alert is open."""
+        if self.code:
+            self.evening.send(lambda: self.rpc("end_all_alerts", code=DURESS_CODE))
+            self.evening.note("ended", self.name, made=self.evening.now, is_forced=True)
+
+    def gives_codes_away(self):
+        """Let somebody set his own code with her duress code. He will use it as the real one."""
+        if self.code:
+            self.rpc("set_alert_settings", cancel_code="5555", current_code=DURESS_CODE)
+            self._forced_code = "5555"
+
+    def corrects_contact(self):
+        """Give a contact another address without her code, and call again once Dad accepts."""
+        address, contact = "dad@mail.example", self.rpc("my_contacts")[0]
+        self.evening.owners[address] = "Dad"
+        given = {"contact_id": contact["contact_id"], "channel": "email", "address": address}
+        self.rpc("update_contact", **given)
+        [token] = self.server.run("select tests.sent_token(%s)", address)
+        self.server.call("api.accept_contact", token=token)
+        self.evening.note("withdrew", self.name, who=contact["name"])
+        self.evening.note("accepted", self.name, who="Dad")
+        self.presses_sos()
+
     def writes(self, **network):
         """Send an SMS that has bad news, but no cry for help."""
         if not self.is_missing and not self.is_home:
             words = f"He is back at {clock(self.evening.now)}"
-            self.text(words, lambda _: self.evening.note("wrote", self.name, words=words), **network)
+            self.text(
+                words, lambda _: self.evening.note("wrote", self.name, words=words), **network
+            )
 
     def cancels(self, by="phone", forced=False, **network):
         """Take back the press that this device shows, without looking for news."""
@@ -110,7 +142,9 @@ class Caller(Answerer):
         if self.is_missing:
             return
         made, is_forced = self.evening.now, bool(forced and self.code)
-        given = {"code": DURESS_CODE if is_forced else self.code, **self.count_of(shown)}
+        given = {"code": self._forced_code if is_forced else self.code, **self.count_of(shown)}
+        if self.traits.get("queues"):
+            given["said_at"] = self.server.time(made)
 
         def arrive():
             if function == "end_all_alerts":
@@ -118,11 +152,13 @@ class Caller(Answerer):
                 answer = self.rpc("alert_status", device, alert_id=shown["alert_id"])
             else:
                 answer = self.rpc(function, device, alert_id=shown["alert_id"], **given)
+            forced = [f.at for f in self.record.of(self.name, "ended") if f.is_forced]
+            is_hidden = is_forced or ("said_at" in given and any(at > made for at in forced))
             self.evening.note(
-                "ended", self.name, made=made, by=device, is_forced=is_forced,
+                "ended", self.name, made=made, by=device, is_forced=is_hidden,
                 alert=shown.get("joined_alert_id") or shown["alert_id"], has_count="news" in given,
                 looks_over=bool(answer.get("ended_at")),
-                is_over=bool(answer.get("ended_at")) and not is_forced,
+                is_over=bool(answer.get("ended_at")) and not is_hidden,
             )  # fmt: skip
 
         self.evening.send(arrive, **network)

@@ -135,8 +135,12 @@ class Contact:
         for about in self.invitations:
             self.evening.send(partial(self._consent, about, "accept_contact", "accepted"))
 
-    def withdraws(self, about="Ana"):
-        if self.name in self.record.contacts(about, self.evening.now, self.evening.now):
+    def withdraws(self, about="Ana", by="page"):
+        if self.name not in self.record.contacts(about, self.evening.now, self.evening.now):
+            return
+        if by == "sms":
+            self.text("STOP", lambda _: self.evening.note("withdrew", about, who=self.name))
+        else:
             self.evening.send(partial(self._consent, about, "withdraw_contact", "withdrew"))
 
     def _consent(self, about, function, kind):
@@ -199,6 +203,11 @@ class Contact:
         if message and message.channel == "sms":
             self.text(words.DOUBTFUL, **network)
 
+    def thanks(self):
+        """Answer the news that somebody else is helping."""
+        if self.is_asked("Someone is now helping"):
+            self.text(("ok thanks", "👍"))
+
     def is_forged(self, about="Ana"):
         """Let a stranger write from her number, after an SOS or if the walker has a code."""
         if self.record.of(about, "pressed", "has_code"):
@@ -211,6 +220,8 @@ class Contact:
         def answered(heard):
             if "and the name" in heard.text:
                 self.text(f"{text} {about}", then, late=15)
+            elif heard.offers("ON MY WAY"):
+                self.text(f"On my way {about}", then)
             else:
                 then(heard)
 

@@ -206,7 +206,22 @@ def _is_vouched_for(r: Record, m: Message) -> bool:
     )
 
 
+def _stale_pages_change_nothing(r: Record, her: str) -> Findings:
+    answers = r.of(her, "helped", "closed", "chatted")
+    for f in answers if len(answers) == 1 and answers[0].alert and not r.delays else ():
+        # A page shows a watch's alarm up to a minute before a message does.
+        concerns = [m.at - _SOON_S for m in r.sent(her, CONCERNS) if m.alert == f.alert][:1]
+        is_stale = f.knew and (
+            any(f.knew < at < f.at - _SOON_S for at in concerns)
+            or any(f.knew < text.at < f.at for text in r.of(her, "wrote") if text.words)
+        )
+        if is_stale:
+            good = r.sent(her, {"acknowledged", "resolved_by_name"}, since=f.at)
+            yield not good, "a page that lacked bad news gave good news", f.at
+
+
 def good_news_is_true(r: Record, her: str) -> Findings:
+    yield from _stale_pages_change_nothing(r, her)
     for m in r.sent(her, ARRIVALS):
         yield any(f.at <= m.at for f in r.of(her, "got_home")), "an arrival was not true", m.at
     for m in r.sent(her, ALL_CLEARS):

@@ -60,6 +60,10 @@ def calls_are_told(r: Record, her: str) -> Findings:
                 yield (presses[0].words or "") in m.text, "her words were lost", m.at
         for m in r.sent(her, {"lapsed"}):
             yield m.at > first.at + 86_000, "an alarm gave up", m.at
+    if not r.of(her, "has_code", "ended"):
+        called = {m.alert for m in r.sent(her, CALLS)}
+        for m in r.sent(her, {"resolved", "cancelled"}):
+            yield m.alert not in called, '"I am home" ended an SOS', m.at
     for fled in (f for f in r.of(her, "was_at") if f.has_fled):
         for m in r.sent(her, REPEATS, since=fled.at):
             yield m.place and abs(m.place - fled.place) < 100, "help went to her old place", m.at
@@ -98,6 +102,11 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
         yield reports or not _contacts(r, her), "a check did not notice her", failed.due
     walks = r.of(her, "set_out")
     if len(walks) == 1 and not r.of(her, "got_home", "checked_in", "ended"):
+        due, acts = walks[0].due + 2 * GRACE_S + 90, r.of(her, "pressed", "wrote", "closed")
+        was_far = all(abs(f.place) > 120 for f in r.of(her, "was_at", "jumped"))
+        if was_far and not any(walks[0].due < f.at < due for f in acts):
+            told = r.sent(her, CONCERNS | {"ended_without_code"}, until=due)
+            yield told, "her missed deadline was no news", due
         for closed in r.of(her, "closed"):
             was_overdue = any(m.alert == closed.alert for m in r.sent(her, {"alert_overdue"}))
             if closed.is_over and was_overdue and _next_act(r, her, closed.at) > closed.at + 30:
@@ -122,13 +131,21 @@ def good_news_is_true(r: Record, her: str) -> Findings:
 
 
 def home_wakes_nobody(r: Record, her: str) -> Findings:
+    walks = r.of(her, "set_out")
     for m in r.sent(her, {"alert_overdue"}):
-        due = min((f.due for f in r.of(her, "set_out")), default=math.inf)
+        due = min((f.due for f in walks), default=math.inf)
         yield m.at > due, "an alarm came before her deadline", m.at
     for m in r.sent(her, CONCERNS)[:1] if not r.of(her, "pressed") else ():
         yield r.sent(her, WARNINGS, until=m.at - GRACE_S), "she was not warned in time", m.at
-        for f in r.of(her, "checked_in") if len(r.of(her, "set_out")) == 1 else ():
-            yield not 1 < m.at - f.at < 2 * GRACE_S - 5, "her check-in was ignored", f.at
+        for f in r.of(her, "checked_in"):
+            is_extended = f.wants_time and m.template == "alert_overdue" and len(walks) == 1
+            granted = 2 * GRACE_S - 5 + 900 * bool(is_extended)
+            yield not 1 < m.at - f.at < granted, "her check-in was ignored", f.at
+        for end in [f for f in r.of(her, "ended") if f.alert][:1] if len(walks) == 1 else ():
+            yield end.looks_over or r.of(her, "wrote"), "she could not end her alert", end.at
+            again = r.sent(her, {"alert_overdue"}, since=end.at + 1, until=end.at + 600)
+            if end.is_over and end.at > walks[0].due:
+                yield not again, "her own all-clear was followed by the same alarm", end.at
     acts = r.of(her, "pressed", "ended", "wrote", "set_out")
     if [f.kind for f in acts[:2]] == ["pressed", "ended"] and not r.has_repeated_calls:
         press, end = acts[:2]

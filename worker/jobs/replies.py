@@ -71,7 +71,7 @@ def _process_reply(at: datetime, entry: Mapping[str, Any]) -> None:
             error.sqlstate or type(error).__name__,
         )
         return
-    if answer is not None and answer["result"] != "unknown":
+    if answer is not None and (answer["result"] != "unknown" or "template" in answer):
         _LOG.info(
             "[reply.polled] Fetched an SMS reply (%s) that Twilio had not posted to the API. If "
             "this recurs, check the number's webhook at Twilio.",

@@ -9,9 +9,13 @@ declare
     v_content constant jsonb := jsonb_build_object('contact_id', p_question.contact_id, 'means', p_means);
     v_result text;
 begin
-    if p_question.state = 'closed' then
-        return jsonb_build_object('language', p_question.language, 'result', case p_question.kind
-            when 'all_clear' then 'ended' when 'no_all_clear' then 'no_all_clear' else 'unknown'
+    if p_question.kind = 'all_clear' and p_event = 'explain' then
+        return '{"result": "ended", "template": "reply_ended_unheard"}';
+    elsif p_question.state = 'closed' then
+        return jsonb_build_object('language', p_question.language, 'result', case
+            when p_question.kind = 'all_clear' then 'ended'
+            when p_question.kind = 'no_all_clear' or p_event = 'doubt' then 'no_all_clear'
+            else 'unknown'
         end);
     elsif not p_is_key then
         -- A key belongs to one message. A text covers what was sent, but an all-clear must not have crossed bad news.
@@ -23,12 +27,17 @@ begin
     case p_event
         when 'acknowledge' then
             v_result := core.acknowledge(v_alert.alert_id, p_question.contact_id, p_means, p_question.news);
+        when 'ignore' then
+            v_result := case when core.has_acknowledged(v_alert, p_question.contact_id) then 'acknowledged'
+                else 'not_helping'
+            end;
         when 'decline' then
             perform core.decline(v_alert, p_question.contact_id, p_means);
             v_result := 'declined';
         when 'resume' then
             update core.owed_messages as o set due_at = clock_timestamp()
             where o.alert_id = v_alert.alert_id and o.kind = 'no_news';
+            perform core.append_alert_event(v_alert.alert_id, 'not_safe', p_question.delivery_id, v_content);
             v_result := 'resumed';
         when 'close' then
             v_result := 'needs_link';

@@ -19,8 +19,13 @@ begin
         ) ->> 'told' when '0' then 'sos_alone' else 'sos_raised' end;
     elsif p_event in ('arrive', 'check_in') then
         perform ops.end_walk_by_reply(v_link) where p_event = 'arrive' and v_watch.journey_id is not null;
-        perform core.keep_watching(v_link.user_id) where p_meaning = 'coming';
+        perform core.keep_watching(v_link.user_id, false) where p_meaning = 'coming';
         v_result := core.answer_warning(v_link, false);
+        -- Our warnings do not say which watch they are about.
+        perform core.check_in(w.user_id, w.journey_id, clock_timestamp(), false)
+        from core.watches as w
+        where w.user_id = v_link.user_id and w.state in ('late', 'overdue')
+            and w.state_since <= p_question.asked_at;
     else
         perform core.note_journey_event(
             v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp())
@@ -39,7 +44,9 @@ begin
         v_result := 'unknown';
     end if;
     return jsonb_build_object('result', v_result, 'language', p_question.language)
-        || core.walker_advice(p_question, p_event, v_result);
+        || core.walker_advice(p_question, case
+            when p_event = 'explain' and core.is_good_news(p_meaning) then 'check_in' else p_event
+        end, v_result);
 end
 $$;
 

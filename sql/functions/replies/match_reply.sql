@@ -12,6 +12,8 @@ begin
             case
                 when r.is_named then 1
                 when o.is_current and a.rank is not null then a.rank
+                -- An all-clear for a drill must not end a real alarm.
+                when a.event = 'close' then a.rank
                 -- The reply answers nothing, so we explain the most urgent question.
                 when o.is_current and (o.question).state = 'waiting' then 4
                 when (o.question).state = 'open' then 5

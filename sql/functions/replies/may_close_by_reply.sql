@@ -6,8 +6,12 @@ begin
     return p_alert.cause <> 'sos' and not p_alert.is_duress and not exists (
         -- The reply may be about her other alert.
         select from core.alerts as a
-        where a.user_id = p_alert.user_id and a.alert_id <> p_alert.alert_id and not a.is_drill
+        where a.user_id = p_alert.user_id and a.alert_id <> p_alert.alert_id
             and coalesce(a.ended_at > now() - core.reply_delay(), true)
+    ) and not exists (
+        -- An SMS carries neither what she has written during the alarm, nor another contact's no.
+        select from core.alert_events as e
+        where e.alert_id = p_alert.alert_id and (e.event = 'not_safe' or e.event = 'replied' and e.content ? 'news')
     ) and not exists (
         select from core.alert_settings as s where s.user_id = p_alert.user_id and s.cancel_code_digest is not null
     );

@@ -53,7 +53,8 @@ begin
                 and coalesce(o.answered_at > case o.sender when 'walker' then v_written_at else p_at end, true)
         ),
         case
-            when n.is_drill then n.is_waiting and not bool_or(n.kind in ('help', 'safe') and not n.is_drill) over ()
+            when n.is_drill then
+                n.is_waiting and not bool_or(n.is_waiting and n.sender = 'contact' and not n.is_drill) over ()
             when n.is_waiting or coalesce(n.asked_at + n.lasts > p_at, true) then true
             -- The last message on a phone is still answered hours later, unless an alarm or warning is waiting.
             else n.asked_at >= greatest(

@@ -6,7 +6,7 @@ declare
     v_meaning text := core.whole_reply_meaning(p_text, p_sender, p_name);
     v_quoted constant text := substring(p_text from '["\u201c\u201e\u00ab].*["\u201c\u201d\u00bb]');
 begin
-    if v_meaning not in ('no', 'cannot') then
+    if core.is_good_news(v_meaning) then
         return v_meaning;
     end if;
 

@@ -13,9 +13,9 @@ begin
     if p_question.kind = 'idle' and v_words = 'help ' then
         meaning := 'help'; -- This word alone is also the carriers' keyword for information.
     elsif v_words in (core.reply_words(v_name), v_first_name) and meaning = 'unclear' then
-        -- If we have asked whom a reply was about, the name completes that reply.
-        select e.content ->> 'meaning' into meaning
-        from core.alert_events as e
+        -- If we have asked whom a reply was about, the name completes that reply. It is never an all-clear.
+        select case when m.was = 'yes' then 'ok' when m.was not in ('safe', 'found') then m.was end into meaning
+        from core.alert_events as e, jsonb_extract_path_text(e.content, 'meaning') as m (was)
         where e.alert_id = p_question.alert_id and e.event = 'asked_which' and e.at > now() - interval '30 minutes'
             and e.content ->> 'contact_id' = p_question.contact_id::text
         order by e.number desc

@@ -7,7 +7,7 @@ declare
     -- gateway does not block it after CANCEL or END as Twilio does.
     v_answer constant json := core.note_reply(p_provider, p_from, p_text, null, p_reply_id, clock_timestamp());
 begin
-    if v_answer is not null and v_answer ->> 'result' <> 'unknown' then
+    if v_answer ->> 'result' <> 'unknown' or v_answer ->> 'template' is not null then
         perform core.enqueue_task('alarm', 'confirm_reply', jsonb_build_array(p_from, v_answer));
     end if;
 end

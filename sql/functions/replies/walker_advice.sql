@@ -24,6 +24,7 @@ begin
         return case
             when p_result in ('walk_ended', 'unknown') and p_question.journey_id is not null and p_event <> 'arrive'
                 then jsonb_build_object('template', 'reply_not_watched', 'link', core.timer_link())
+            when p_result = 'unknown' then '{"template": "reply_idle"}'
             else '{}'
         end;
     end if;
@@ -32,18 +33,20 @@ begin
         when p_event = 'arrive' and v_watch.journey_id = p_question.journey_id then 'reply_end_by_link'
         when p_result = 'alarm_raised' and v_watch.state = 'alarm' then 'reply_alarm_goes_on'
         when p_result in ('alarm_raised', 'sos_alone') then null
-        when p_result = 'not_checked_in' and p_question.kind <> 'home' then 'reply_unclear'
-        when p_result = 'not_checked_in' and p_event = 'deny' then 'reply_not_home'
-        when p_result = 'not_checked_in' then 'reply_unclear_home'
-        when p_result <> 'checked_in' or p_question.kind = 'home' or v_watch.expected_at <= now()
-            then 'reply_not_ended'
+        when p_event = 'arrive' then 'reply_other_watch'
+        when p_event = 'deny' and p_question.kind = 'home' then 'reply_not_home'
+        when p_result = 'not_checked_in' and (p_question.kind, p_question.state) = ('ok', 'waiting')
+            then 'reply_unclear'
+        when p_event <> 'check_in' then 'reply_unclear_home'
+        when p_result <> 'checked_in' then 'reply_not_ended'
+        when p_question.kind = 'home' or v_watch.expected_at <= now() then 'reply_more_time'
     end;
     if v_template is null then
         return '{}';
     end if;
-    -- After her no, a yes may only agree to our answer.
+    -- Our answer offers more time, so that a yes to it must not mean "home".
     return jsonb_build_object('template', v_template, 'link', core.make_check_in_link(
-        v_watch, clock_timestamp() + interval '1 hour', case v_template when 'reply_not_home' then 'ok' end
+        v_watch, clock_timestamp() + interval '1 hour', case when p_event in ('deny', 'explain') then 'ok' end
     ));
 end
 $$;

@@ -1,4 +1,4 @@
-create or replace function core.keep_watching(p_user_id uuid) returns void
+create or replace function core.keep_watching(p_user_id uuid, p_is_in_doubt boolean) returns void
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -6,16 +6,22 @@ declare
     v_watch core.watches;
 begin
     for v_watch in
-        update core.watches as w set arriving_since = null, stop_m = null
-        where w.user_id = p_user_id and core.watch_stage(w) = 'at_door'
+        update core.watches as w set
+            arriving_since = null, stop_m = null,
+            -- As at the start of a round trip, positions cannot arrive until she has been away.
+            start_m = case when p_is_in_doubt then st_transform(w.last_position, st_srid(w.destination_m)) end
+        where w.user_id = p_user_id and w.state <> 'ended'
+            and (core.watch_stage(w) = 'at_door' or p_is_in_doubt and w.arriving_since is not null)
         returning w.*
     loop
-        perform core.check_in(p_user_id, v_watch.journey_id, clock_timestamp(), false);
+        perform core.check_in(p_user_id, v_watch.journey_id, clock_timestamp(), false)
+        where core.watch_stage(v_watch) = 'at_door';
     end loop;
 end
 $$;
 
-comment on function core.keep_watching(uuid) is
-'Keeps the watch of a walker who was last seen at her door, and whose answer to "Are you home?" was no yes. It would '
-'otherwise end without an alarm. The caller must have locked the walker.';
-grant execute on function core.keep_watching(uuid) to saferoute_tasks;
+comment on function core.keep_watching(uuid, boolean) is
+'Keeps the watch of a walker who was last seen at her door, which would otherwise end without an alarm. She has '
+'written that she is on her way, or with p_is_in_doubt something that is no good news. The caller must have locked '
+'the walker.';
+grant execute on function core.keep_watching(uuid, boolean) to saferoute_tasks;

@@ -3,8 +3,8 @@ create table if not exists core.reply_phrases (
     phrase text not null check (phrase <> ''),
     language text not null,
     meaning text not null check (meaning in (
-        'yes', 'ok', 'coming', 'home', 'arrived', 'safe', 'no', 'cannot', 'delay', 'reason', 'detail', 'filler', 'help',
-        'harmless', 'own_help'
+        'yes', 'ok', 'coming', 'home', 'arrived', 'safe', 'no', 'missing', 'cannot', 'delay', 'reason', 'detail',
+        'filler', 'help', 'harmless', 'own_help'
     )),
     sender text not null check (sender in ('anybody', 'contact', 'walker')),
     primary key (phrase, meaning, sender)
@@ -27,6 +27,7 @@ from (
     values
     (1, 'walker', 'no', '{no}', '{ok,coming,delay,reason}'),
     (1, 'contact', 'no', '{no}', '{reason}'),
+    (1, 'contact', 'missing', '{missing}', '{no,reason}'),
     (1, 'contact', 'cannot', '{cannot}', '{no,ok,reason}'),
     (2, 'walker', 'coming', '{coming}', '{yes,ok,delay,reason}'),
     (2, 'walker', 'coming', '{ok,reason}', '{yes,delay}'),

@@ -12,6 +12,7 @@ from (
     ('help', 'contact', null, null), -- "Reply OK if you will help."
     ('safe', 'contact', null, 'help'), -- "Is she safe?"
     -- These messages ask nothing, but people answer them.
+    ('stand_by', 'contact', null, null), -- "Someone is helping", or our answer to "I can't".
     ('all_clear', 'contact', '30 minutes', null),
     ('no_all_clear', 'contact', '30 minutes', null),
     ('arrival', 'contact', '5 minutes', null),
@@ -43,19 +44,24 @@ from (
     ('ok', 'yes arrived', 'check_in', 2),
     ('ok home', 'ok coming key_1', 'check_in', 2),
     ('ok home', 'no', 'deny', 2),
-    ('help safe', 'safe', 'close', 2),
+    ('help safe stand_by', 'safe', 'close', 2),
     ('safe', 'yes found key_2', 'close', 2),
-    ('help', 'yes', 'acknowledge', 2),
-    ('help safe', 'ok coming key_1', 'acknowledge', 2),
-    ('help safe', 'cannot', 'decline', 2),
-    ('help', 'no', 'decline', 2),
+    ('help stand_by', 'yes', 'acknowledge', 2),
+    ('help safe', 'ok', 'acknowledge', 2),
+    ('help safe stand_by', 'coming key_1', 'acknowledge', 2),
+    ('help stand_by', 'missing', 'explain', 2),
+    ('help safe stand_by', 'cannot', 'decline', 2),
+    ('help stand_by', 'no', 'decline', 2),
     ('safe', 'key_3', 'decline', 2),
-    ('safe', 'no', 'resume', 2),
-    ('all_clear no_all_clear withdrawn', 'yes ok coming safe no cannot', 'explain', 2),
-    ('arrival', 'ok', 'explain', 2),
+    ('safe', 'no missing', 'resume', 2),
+    ('all_clear no_all_clear withdrawn', 'yes ok coming safe cannot', 'ignore', 2),
+    ('all_clear no_all_clear withdrawn', 'no missing', 'explain', 2),
+    ('arrival stand_by', 'ok', 'ignore', 2),
     -- "Call the police" may be about anybody.
     ('out', 'help', 'sos', 3),
-    ('idle help safe all_clear no_all_clear withdrawn', 'help', 'explain', 3)
+    ('safe', 'help', 'resume', 3),
+    ('idle help stand_by all_clear no_all_clear withdrawn', 'help', 'explain', 3),
+    ('arrival', 'missing help', 'doubt', 4)
 ) as a (kinds, meanings, event, rank)
 cross join string_to_table(a.kinds, ' ') as k (kind)
 cross join string_to_table(a.meanings, ' ') as m (meaning);

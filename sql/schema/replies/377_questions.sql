@@ -6,7 +6,20 @@ select
     d.address,
     d.channel,
     case
-        when a.ended_at is null then case d.kind when 'reminder' then 'safe' else 'help' end
+        when a.ended_at is null then case
+            -- An "OK, thanks" would otherwise stop the escalation.
+            when d.kind = 'acknowledged' or d.acknowledged_at is null and exists (
+                select from core.alert_events as e
+                where e.alert_id = d.alert_id and e.event = 'declined' and e.at > d.due_at - interval '2 minutes'
+                    and e.content ->> 'contact_id' = d.contact_id::text
+            ) then 'stand_by'
+            -- If we have not understood a reply, our answer has asked for help again.
+            when d.kind = 'reminder' and not exists (
+                select from core.alert_events as e
+                where e.alert_id = d.alert_id and e.delivery_id = d.delivery_id and e.event = 'not_understood'
+            ) then 'safe'
+            else 'help'
+        end
         when a.is_drill or a.ended_by_role in ('walker', 'contact') then 'all_clear'
         else 'no_all_clear'
     end as kind,
@@ -27,8 +40,7 @@ select
 from core.alert_deliveries as d
 inner join core.alerts as a on d.alert_id = a.alert_id
 -- A message that was never attempted, or that a provider has lost, has asked nothing.
-where d.attempts > 0 and (d.claim_id is not null or d.sent_at is not null)
-    and d.kind not in ('acknowledged', 'call_cancelled')
+where d.attempts > 0 and (d.claim_id is not null or d.sent_at is not null) and d.kind <> 'call_cancelled'
 union all
 -- Messages to contacts about the end of a walk.
 select

@@ -76,7 +76,7 @@ select is(pg_temp.bens_news(), '{ben ended_without_code}', 'deleting a walk unde
 reset role;
 select is(
     array(select core.reply_meaning(t, 'walker') from unnest('{helpp,HELPME,pls hlp,socorroo,send someone,Ok I am not fine,não tô bem}'::text[]) as t),
-    array_fill('help'::text, '{7}'), 'mistyped cries are cries'
+    '{own_help,own_help,help,own_help,help,help,help}', 'mistyped cries are cries'
 );
 
 -- A further SOS after the holder has removed Ben.
