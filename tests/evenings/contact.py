@@ -83,6 +83,9 @@ class Contact:
 
         evening.send(arrive, **network)
 
+    def texts(self, text):
+        self.text(text)
+
     def press(self, call, digit):
         """Press a key in a call, and return what the call then says."""
         answer = self.server.call("tasks.note_keypress", p_delivery_id=call.key, p_digits=digit)

@@ -164,7 +164,9 @@ def one_story(r: Record, her: str) -> Findings:
         for m in texts:
             yield m.at < r.ended_at(her, m.alert) + 1, "an alarm came after its end", m.at
         calls = [m for m in texts if m.template in CALLS]
-        yield len(calls) <= len(r.of(her, "pressed")), "one call was told twice", r.until
+        # A watch's alarm restarts tiers that have run out.
+        causes = r.of(her, "pressed") + r.sent(her, CONCERNS, who)
+        yield len(calls) <= len(causes), "one call was told twice", r.until
         news = [m.alert for m in r.sent(her, ENDS, who)]
         yield len(news) == len(set(news)), "an end was told twice", r.until
     for act in _first_acts(r, her)[:1]:

@@ -37,11 +37,10 @@ begin
         when 'resume' then
             update core.owed_messages as o set due_at = clock_timestamp()
             where o.alert_id = v_alert.alert_id and o.kind = 'no_news';
-            perform core.append_alert_event(v_alert.alert_id, 'not_safe', p_question.delivery_id, v_content);
             v_result := 'resumed';
         when 'close' then
             v_result := 'needs_link';
-            if core.may_close_by_reply(v_alert) and greatest(p_question.news, 1) >= v_alert.news then
+            if core.may_close_by_reply(v_alert, p_question.contact_id, p_question.news) then
                 perform core.apply_alert_event(v_alert, 'resolved', 'contact', v_content);
                 v_result := 'closed';
             end if;
@@ -49,6 +48,8 @@ begin
             v_result := 'not_understood';
     end case;
 
+    perform core.append_alert_event(v_alert.alert_id, 'not_safe', p_question.delivery_id, v_content)
+    where p_event in ('resume', 'doubt');
     if v_result in ('declined', 'resumed', 'closed') then
         perform core.enqueue_task('alarm', 'escalate', '[]');
     elsif v_result in ('needs_link', 'not_understood') and not p_is_key then

@@ -16,16 +16,12 @@ begin
         bool_or((m.question).state = 'waiting' or m.event = 'sos') filter (where m.is_match) as matters,
         bool_or(core.is_good_news(m.meaning)) filter (where m.is_match) as is_good_news,
         (array_agg(m.question order by m.ordinality) filter (where m.sender = 'walker'))[1] as own,
-        bool_or(m.sender = 'walker' and not core.is_good_news(m.meaning)) filter (where m.is_match) as may_be_out
+        min(m.meaning) filter (where m.is_match and m.sender = 'walker') as own_meaning
     into v_reply
     from core.match_reply(p_channel, p_from, p_text, coalesce(p_at, clock_timestamp())) with ordinality as m;
     v_best := v_reply.questions[1];
-    -- She may answer our request for her code by SMS, and her contacts must not read it.
-    if p_text ~ '[0-9]{4}' and core.is_good_news(
-        core.whole_reply_meaning('ok ' || regexp_replace(p_text, '[0-9]{4,}', '', 'g'), 'walker', null)
-    ) then
-        p_text := regexp_replace(p_text, '[0-9]{4,}', '****', 'g');
-    end if;
+    perform core.keep_watching((v_reply.own).user_id, v_reply.is_good_news is not true)
+    where v_reply.own_meaning = 'coming' or not core.is_good_news(v_reply.own_meaning);
 
     if v_best.kind is null then
         answer := '{"result": "unknown"}';
@@ -45,9 +41,9 @@ begin
     end if;
 
     -- Whatever else they answer, her words may be bad news about herself.
-    perform core.keep_watching((v_reply.own).user_id, true)
-    where v_reply.may_be_out and v_reply.is_good_news is not true;
-    perform core.pass_on_text((v_reply.own).user_id, p_text, p_at)
+    perform core.pass_on_text(
+        (v_reply.own).user_id, case when v_reply.own_meaning is not null then (v_reply.own).journey_id end, p_text, p_at
+    )
     where v_reply.is_good_news is not true and answer ->> 'result' not in ('sos_raised', 'sos_alone');
     if core.is_hiding((v_reply.own).user_id) then
         answer := null;

@@ -19,7 +19,6 @@ begin
         ) ->> 'told' when '0' then 'sos_alone' else 'sos_raised' end;
     elsif p_event in ('arrive', 'check_in') then
         perform ops.end_walk_by_reply(v_link) where p_event = 'arrive' and v_watch.journey_id is not null;
-        perform core.keep_watching(v_link.user_id, false) where p_meaning = 'coming';
         v_result := core.answer_warning(v_link, false);
         -- Our warnings do not say which watch they are about.
         perform core.check_in(w.user_id, w.journey_id, clock_timestamp(), false)
@@ -27,10 +26,6 @@ begin
         where w.user_id = v_link.user_id and w.state in ('late', 'overdue')
             and w.state_since <= p_question.asked_at;
     else
-        perform core.note_journey_event(
-            v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp())
-        )
-        where v_watch.state <> 'ended' and v_text is not null and not core.is_good_news(p_meaning);
         v_result := case
             when exists (select from core.shown_open_alerts as a where a.user_id = v_link.user_id and not a.is_drill)
                 then case when core.is_good_news(p_meaning) then 'alarm_raised' else 'passed_on' end
@@ -52,5 +47,5 @@ $$;
 
 comment on function core.answer_walker(core.questions, text, text, text, timestamptz) is
 'Applies the event of core.answers that a walker''s text or key is, and returns our answer. Arriving only checks her '
-'in if she has a cancel code. Words that are no good news are kept for her contacts, in case an alarm follows.';
+'in if she has a cancel code.';
 grant execute on function core.answer_walker(core.questions, text, text, text, timestamptz) to saferoute_tasks;

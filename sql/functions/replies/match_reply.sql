@@ -11,9 +11,11 @@ begin
             o.question, (o.question).*, o.sender, r.meaning, coalesce(a.event, 'explain') as event,
             case
                 when r.is_named then 1
+                when (o.question).is_drill and r.meaning = 'help' then 4
                 when o.is_current and a.rank is not null then a.rank
-                -- An all-clear for a drill must not end a real alarm.
-                when a.event = 'close' then a.rank
+                -- A "safe" that may be about a drill, or about her own walk, must not end a real alarm.
+                when core.is_good_news(r.meaning) and (o.question).state <> 'closed'
+                    and bool_or(a.event = 'close') over () then 2
                 -- The reply answers nothing, so we explain the most urgent question.
                 when o.is_current and (o.question).state = 'waiting' then 4
                 when (o.question).state = 'open' then 5

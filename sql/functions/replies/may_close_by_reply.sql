@@ -1,9 +1,10 @@
-create or replace function core.may_close_by_reply(p_alert core.alerts) returns boolean
+create or replace function core.may_close_by_reply(p_alert core.alerts, p_contact_id uuid, p_news integer)
+returns boolean
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return p_alert.cause <> 'sos' and not p_alert.is_duress and not exists (
+    return p_alert.cause <> 'sos' and not p_alert.is_duress and greatest(p_news, 1) >= p_alert.news and not exists (
         -- The reply may be about her other alert.
         select from core.alerts as a
         where a.user_id = p_alert.user_id and a.alert_id <> p_alert.alert_id
@@ -11,14 +12,17 @@ begin
     ) and not exists (
         -- An SMS carries neither what she has written during the alarm, nor another contact's no.
         select from core.alert_events as e
-        where e.alert_id = p_alert.alert_id and (e.event = 'not_safe' or e.event = 'replied' and e.content ? 'news')
+        where e.alert_id = p_alert.alert_id and case e.event
+            when 'not_safe' then e.content ->> 'contact_id' <> p_contact_id::text
+            when 'replied' then e.content ? 'news'
+        end
     ) and not exists (
         select from core.alert_settings as s where s.user_id = p_alert.user_id and s.cancel_code_digest is not null
     );
 end
 $$;
 
-comment on function core.may_close_by_reply(core.alerts) is
+comment on function core.may_close_by_reply(core.alerts, uuid, integer) is
 'Returns whether a contact''s "she is safe" may end an alert. A sender''s number can be forged, so it ends only the '
 'alarm of a watch, and only if the walker has no cancel code.';
-grant execute on function core.may_close_by_reply(core.alerts) to saferoute_tasks;
+grant execute on function core.may_close_by_reply(core.alerts, uuid, integer) to saferoute_tasks;

@@ -77,7 +77,7 @@ begin
         end;
         if v_watch.state <> 'ended' then
             v_checked := array_append(v_checked, v_watch);
-        elsif v_watch.reason <> 'given_up' then
+        elsif v_watch.reason not in ('given_up', 'alert_closed') then
             v_arrived := v_arrived || v_watch.user_id;
         end if;
         v_changed := v_changed + (v_watch.last_seq <> (v_due.watch).last_seq)::integer;

@@ -5,7 +5,7 @@ as $$
 begin
     return least(
         p_journey.ended_at,
-        (select w.ended_at from core.watches as w where w.journey_id = p_journey.journey_id)
+        (select w.ended_at from core.watches as w where w.journey_id = p_journey.journey_id and w.reason <> 'alert_closed')
     );
 end
 $$;

@@ -49,7 +49,7 @@ from (
     ('help stand_by', 'yes', 'acknowledge', 2),
     ('help safe', 'ok', 'acknowledge', 2),
     ('help safe stand_by', 'coming key_1', 'acknowledge', 2),
-    ('help stand_by', 'missing', 'explain', 2),
+    ('help stand_by', 'missing', 'doubt', 2),
     ('help safe stand_by', 'cannot', 'decline', 2),
     ('help stand_by', 'no', 'decline', 2),
     ('safe', 'key_3', 'decline', 2),
@@ -60,7 +60,8 @@ from (
     -- "Call the police" may be about anybody.
     ('out', 'help', 'sos', 3),
     ('safe', 'help', 'resume', 3),
-    ('idle help stand_by all_clear no_all_clear withdrawn', 'help', 'explain', 3),
+    ('help stand_by', 'help', 'doubt', 3),
+    ('idle all_clear no_all_clear withdrawn', 'help', 'explain', 3),
     ('arrival', 'missing help', 'doubt', 4)
 ) as a (kinds, meanings, event, rank)
 cross join string_to_table(a.kinds, ' ') as k (kind)
