@@ -21,6 +21,11 @@ begin
             select upper(p.span), s.parts + 1, array(select distinct unnest(s.meanings || p.meaning) order by 1)
             from splits as s
             inner join phrases as p on s.next_word = lower(p.span)
+            -- Good news must not cut through a negation or a condition: "si elle va bien" is not "sí, elle va bien".
+            where (s.meanings || p.meaning) && '{no,missing,cannot}' or not exists (
+                select from phrases as n
+                where n.meaning in ('no', 'missing') and n.span @> int4range(s.next_word - 1, s.next_word, '[]')
+            )
         )
 
         select r.meaning

@@ -4,7 +4,7 @@ create table if not exists core.reply_phrases (
     language text not null,
     meaning text not null check (meaning in (
         'yes', 'ok', 'coming', 'home', 'arrived', 'safe', 'no', 'missing', 'cannot', 'delay', 'reason', 'detail',
-        'filler', 'help', 'harmless', 'own_help'
+        'met', 'well', 'filler', 'help', 'harmless', 'own_help'
     )),
     sender text not null check (sender in ('anybody', 'contact', 'walker')),
     primary key (phrase, meaning, sender)
@@ -25,20 +25,23 @@ select
     r.allows::text[] as allows
 from (
     values
-    (1, 'walker', 'no', '{no}', '{ok,coming,delay,reason}'),
+    (1, 'walker', 'no', '{no}', '{ok,coming,delay,reason,detail}'),
     (1, 'contact', 'no', '{no}', '{reason}'),
-    (1, 'contact', 'missing', '{missing}', '{no,reason}'),
-    (1, 'contact', 'cannot', '{cannot}', '{no,ok,reason}'),
-    (2, 'walker', 'coming', '{coming}', '{yes,ok,delay,reason}'),
-    (2, 'walker', 'coming', '{ok,reason}', '{yes,delay}'),
-    (2, 'walker', 'coming', '{yes,reason}', '{}'),
+    (1, 'contact', 'missing', '{missing}', '{no,reason,delay}'),
+    (1, 'contact', 'cannot', '{cannot}', '{no,ok,reason,delay}'),
+    (2, 'walker', 'coming', '{coming}', '{yes,ok,delay,reason,detail}'),
+    (2, 'walker', 'coming', '{ok,reason}', '{yes,delay,detail}'),
+    (2, 'walker', 'coming', '{yes,reason}', '{detail}'),
     (2, 'contact', 'coming', '{coming}', '{yes,ok,delay}'),
     (3, 'anybody', 'yes', '{yes}', '{}'),
     (4, 'anybody', 'ok', '{ok}', '{yes}'),
+    (4, 'walker', 'ok', '{ok}', '{yes,detail}'),
     (5, 'walker', 'arrived', '{arrived}', '{yes,ok}'),
-    (5, 'contact', 'found', '{yes,detail}', '{}'),
+    (5, 'contact', 'found', '{yes,met}', '{detail}'),
+    (5, 'contact', 'found', '{yes,well}', '{detail}'),
     (6, 'walker', 'home', '{home}', '{yes,ok,arrived}'),
-    (6, 'contact', 'safe', '{safe}', '{yes,ok,detail}')
+    (6, 'contact', 'safe', '{safe}', '{yes,met,well,detail}'), -- Not ok: "sure she's fine" is a guess.
+    (6, 'contact', 'safe', '{met,well}', '{yes,detail}')
 ) as r (rank, sender, meaning, needs, allows);
 comment on view core.reply_readings is
 'What a reply means, by the kinds of phrase in it. Any other combination, such as "no" with "home", means nothing.';
