@@ -9,6 +9,9 @@ import pytest
 from playwright.async_api import Page, expect
 
 from tests.contract.pages.steps import end_alert
+from tests.contract.pages.taps import (
+    double_tap,
+)
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.console import Phone
 from tests.support.served_town import Town
@@ -322,6 +325,6 @@ async def test_a_contact_connects_a_messenger_after_agreeing(town: Town, page: P
     await expect(topic).to_have_attribute("href", re.compile(r"https://ntfy\.example/.{43}$"))
     await screen.check("contact-messenger")
     await page.reload()
-    await screen.button("Disconnect ntfy").click()
+    await double_tap(screen.button("Disconnect ntfy"), until="text=Also get alerts in ntfy")
     await expect(topic).to_be_hidden()
     town.one("select tasks.offer_messenger('ntfy', null)")

@@ -4,6 +4,10 @@ automatically.
 
 from playwright.async_api import Page, expect
 
+from tests.contract.pages.taps import (
+    DIALOG,
+    double_tap,
+)
 from tests.support.accessibility import violations
 from tests.support.served_town import Town, sign_up, somebody_agrees
 from tests.support.walks import Walk
@@ -42,7 +46,7 @@ async def test_the_console_shows_an_automatically_raised_alert_and_can_end_it(
     town: Town, page: Page
 ) -> None:
     await page.goto(f"{town.api.url}/contacts")
-    await page.locator("#enter").click()
+    await double_tap(page.locator("#enter"), until=DIALOG)
     await sign_up(town, page)
     await expect(page.locator("#seen")).to_have_text("Nobody can see where you are.")
     user_id = town.one("select user_id::text from core.users order by created_at desc limit 1")
@@ -54,6 +58,6 @@ async def test_the_console_shows_an_automatically_raised_alert_and_can_end_it(
     )
     await page.reload()
     await expect(page.locator("#seen")).to_contain_text("so Mum can see where you are.")
-    await page.locator("#alert-safe").click()
+    await double_tap(page.locator("#alert-safe"), until="#help[data-state=resolved]")
     await expect(page.locator("#help-state")).to_contain_text("The alert is over")
     assert town.one("select state from core.alerts where alert_id = %s", alert_id) == "resolved"

@@ -7,6 +7,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.async_api import BrowserContext, Page, Route, expect
 
+from tests.contract.pages.taps import (
+    DIALOG,
+    double_tap,
+)
 from tests.support.accessibility import violations
 from tests.support.console import WITHOUT_WEBGL, Phone
 from tests.support.served_town import Town, open_desk, sign_up, somebody_agrees
@@ -56,7 +60,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
 ) -> None:
     await page.goto(f"{town.api.url}/walk")
     await plan(page, "8th Street")
-    await page.get_by_role("button", name="Set as Home").click()
+    await double_tap(page.get_by_role("button", name="Set as Home"), until=DIALOG)
     await sign_up(town, page)
     await expect(page.get_by_role("combobox", name="To")).to_have_value("Home")
     await page.get_by_role("button", name="Start").press("Enter")
@@ -65,6 +69,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await expect(page.get_by_role("heading", name="Walking home")).to_be_focused()
     await expect(page.locator(".mark-here")).to_be_visible()
     await Phone(page, town.api.url).check("guidance-map")
+    await double_tap(page.locator("#centre"), until=".mark-here")
     turn, sheet = [await page.locator(name).bounding_box() for name in ("#turn", "#sheet")]
     assert sheet["y"] - turn["y"] - turn["height"] >= PHONE["height"] / 2
 
@@ -146,6 +151,7 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     async with page.expect_request(lambda sent: "the steps" in (sent.post_data or "")):
         await page.get_by_label("Avoid steps").press("Space")
     await expect(page.get_by_role("button", name="Start", exact=True)).to_be_enabled()
+    await double_tap(page.locator("#to-now"), until="body:has(#to-now[hidden])")
 
 
 async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
@@ -258,6 +264,7 @@ async def test_a_wrong_phone_clock_is_ignored(town: Town, page: Page) -> None:
     await expect(page.locator("#hour")).to_have_attribute("aria-valuetext", re.compile(shown))
 
 
+@pytest.mark.webgl
 async def test_an_incident_is_reported_and_moderated(town: Town, page: Page) -> None:
     await page.goto(f"{town.api.url}/report")
     await page.get_by_label("Somebody followed me").check()
@@ -273,6 +280,7 @@ async def test_an_incident_is_reported_and_moderated(town: Town, page: Page) -> 
     await page.goto(f"{town.api.url}/report#moderate")
     report = page.get_by_role("listitem").filter(has_text="<img src=x onerror=alert(1)>")
     await report.get_by_label("Reason").fill("Thank you.")
+    await double_tap(report.get_by_role("button", name="Show on the map"), until=report)
     await report.get_by_role("button", name="Accept").click()
     await expect(report).to_be_hidden()
     await page.goto(f"{town.api.url}/report")

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 import pytest
 from playwright.async_api import expect
 
+from tests.contract.pages.intruder import HERS, LAST, intruded
 from tests.contract.pages.steps import (
     ALARM_LINK,
     SOS,
@@ -22,42 +23,27 @@ from tests.contract.pages.steps import (
     sweep,
     wake,
 )
-from tests.contract.pages.test_safety import HERS, LAST, intruded
-from tests.support.console import Phone
-from tests.support.served_town import PASSWORD, Town
+from tests.contract.pages.taps import (
+    DIALOG,
+    HOLD_FROM_START,
+    HOLD_TIME,
+    NO_DIALOG,
+    double_tap,
+    double_tap_across_pages,
+)
+from tests.support.console import STORE, Phone
+from tests.support.served_town import PASSWORD, Town, open_desk, sign_up
 from tests.support.serving import bearer
 
-# From the next tap until release(), this records what is pressed, and holds back the timers of 0.3
-# to 1 s. release() runs them at once, which saves the test from waiting.
-HOLD_TIME = """() => {
-  const [pressed, held, start] = [[], [], setTimeout];
-  const record = ({target, x, y}) => {
-    const control = target.closest("a, button, label");
-    if (control) pressed.push(control.ariaLabel ?? control.textContent);
-    window.spot = [x, y];
-  };
-  const hold = (run, ms, ...rest) => ms > 300 && ms <= 1000
-    ? -held.push(() => run(...rest)) : start(run, ms, ...rest);
-  addEventListener("mouseup", () => { window.setTimeout = hold; }, {once: true});
-  document.addEventListener("click", record, true);
-  window.release = () => {
-    window.setTimeout = start;
-    document.removeEventListener("click", record, true);
-    held.forEach((run) => run());
-    return pressed;
-  };
-}"""
 OFFERED = """() => [...document.querySelectorAll("main button, dialog button")]
   .filter((button) => button.checkVisibility({visibilityProperty: true}) && !button.disabled)
   .map((button) => button.ariaLabel ?? button.textContent)"""
-DIALOG = "dialog[open]"
-NO_DIALOG = "body:not(:has(dialog[open]))"
 STEPPERS = ("Earlier", "Later")
 
 
 @dataclass
 class ShakyHand:
-    """Taps twice on one spot, within 0.3 s by the page's timers, however busy the machine is."""
+    """Taps buttons twice, and remembers which of those on offer it has not tapped."""
 
     phone: Phone
     offered: set[str] = field(default_factory=set)
@@ -71,12 +57,7 @@ class ShakyHand:
         for name, button, outcome in zip(names, buttons, outcomes, strict=True):
             await button.wait_for()
             self.offered.update(await page.evaluate(OFFERED))
-            await page.evaluate(HOLD_TIME)
-            box = await button.bounding_box()
-            await button.click(position={"x": box["width"] * 0.85, "y": box["height"] / 2})
-            await outcome.wait_for()
-            await page.mouse.click(*await page.evaluate("spot"))
-            assert await page.evaluate("release()") == [name] * (1 + (name in STEPPERS))
+            await double_tap(button, outcome, presses=1 + (name in STEPPERS))
             self.tapped.add(name)
 
     async def fill(self, **fields: str) -> None:
@@ -152,6 +133,9 @@ async def test_the_pages_of_a_contact(town: Town, phone: Phone, hand: ShakyHand)
     await phone.page.goto(link)
     await hand.tap("No, thanks", until="text=You have said no")
     await hand.tap("I agree", "Withdraw", "I agree", until="#withdraw")
+    town.database.execute("update core.contacts set times_asked = 1 where address = %s", [number])
+    await phone.page.reload()
+    await hand.tap("Yes, I still agree", until="text=You have agreed")
     town.call("raise_sos", phone.walker, lon=START[0], lat=START[1])
     await phone.page.goto(town.one(ALARM_LINK, number))
     await hand.tap("Refresh", "I’ll help", until="text=You are responding")
@@ -166,6 +150,16 @@ async def test_the_page_of_a_warning(town: Town, phone: Phone, hand: ShakyHand) 
     await fall_asleep(town, phone, "arrival_due", 28)
     await hand.tap("I need more time", "I’m OK", "I need help", until=".banner.alarm")
     assert (of_watch(town, phone, "ended_at"), alerts(town, phone)) == (None, ["active"])
+
+
+async def test_an_sos_before_signing_in(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    await phone.page.goto(f"{phone.url}/safety")
+    await double_tap(phone.page.locator("#enter"), until=DIALOG)
+    await hand.tap("Not now", SOS, "Sign in and alert my contacts", until="#sign-in")
+    async with phone.page.expect_response("**/raise_sos"):
+        await sign_up(town, phone.page)
+    newest = "select user_id from core.users order by created_at desc limit 1"
+    assert town.one(f"select count(*) from core.alerts where user_id = ({newest})") == 1
 
 
 async def test_sos_works_at_once_after_another_tap(town: Town, phone: Phone) -> None:
@@ -243,12 +237,18 @@ async def test_the_settings(town: Town, phone: Phone, hand: ShakyHand) -> None:
     await hand.tap("Download my data", until="#export-state")
     assert hand.untapped == {"Delete my account", "See who has access"}  # Other tests tap these.
 
+    token = town.invite(town.walk())[0].partition("#")[2]
+    for step in ("accept_contact", "connect_contact"):
+        town.call(step, phone.walker, token=token)
+    await phone.page.goto(f"{phone.url}/contacts")
+    await hand.tap("Turn on notifications", "Turn off", until="text=Turn on notifications")
+
 
 async def test_a_second_tap_that_lands_on_the_next_page(phone: Phone) -> None:
     page = phone.page
     await phone.sign_in()
     await page.goto(f"{phone.url}/settings")
-    await page.add_init_script(f"({HOLD_TIME})(); dispatchEvent(new Event('mouseup'))")
+    await page.add_init_script(HOLD_FROM_START)
     await page.locator("#codes-open").wait_for()
     box = await phone.button("See who has access").bounding_box()
     x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
@@ -285,7 +285,52 @@ async def test_the_safety_check(town: Town, phone: Phone, hand: ShakyHand) -> No
     await hand.tap("Send me a code", until="#add-code")
     await hand.fill(add_code=town.one(LAST, "code", mailbox, "verify"), add_password=PASSWORD)
     await hand.tap("Add", until=f"#lists:has-text('{mailbox}')")
-    assert hand.untapped == {"Hide page"}  # It leaves the site, and never waits.
+    assert hand.untapped == {"Hide page"}  # The next test taps it.
+
+
+async def test_removing_the_wait_and_hiding_the_page(town: Town, phone: Phone, hand: ShakyHand):
+    page = phone.page
+    town.call("set_alert_settings", phone.walker, countdown_s=60)
+    await phone.sign_in()
+    await page.goto(f"{phone.url}/safety")
+    await hand.tap("Remove this wait", until="body:has(#reset-section[hidden])")
+    await hand.tap("Remove everything…", until=DIALOG)
+    # Keep the page under the finger, as when the other site is slow to load.
+    await page.locator("#leave").evaluate("link => link.href = '#main'")
+    await page.evaluate(HOLD_TIME)
+    await phone.button("Hide page").dblclick()
+    assert await page.evaluate("release()") == ["Hide page"] * 2  # The button clicks the link.
+    await expect(page.locator("body")).to_be_hidden()
+
+
+async def test_the_offer_of_a_safety_check(town: Town, phone: Phone, hand: ShakyHand) -> None:
+    mailbox = f"{phone.walker.person}@mail.example"
+    town.database.execute(
+        "insert into core.users (user_id, email, email_verified_at, password_hash, language)"
+        " values (%s, %s, now(), '$argon2id$', 'en')",
+        [phone.walker.person, mailbox],
+    )
+    await phone.page.goto(f"{phone.url}/settings")
+    await hand.tap("Sign in", "Forgot your password?", until="#sign-in-go:text('Send')")
+    await hand.fill(address=mailbox)
+    await hand.tap("Send me a code", until="#code")
+    await hand.fill(code=town.one(LAST, "code", mailbox, "reset_password"), password=HERS)
+    await hand.tap("New password", until="#signed-in-as")
+    await double_tap_across_pages(phone.button("Safety check"), until="#check")
+
+
+async def test_signing_in_again_during_a_walk(town: Town, phone: Phone) -> None:
+    await start_timer(town, phone)
+    await phone.page.evaluate(f'async () => (await import("{STORE}")).remove("session")')
+    await wake(phone.page)
+    await double_tap(phone.page.locator("#way-sign-in"), until=DIALOG)
+    assert of_watch(town, phone, "state") == "active"
+
+
+async def test_forgetting_the_operators_token(town: Town, phone: Phone) -> None:
+    await open_desk(town, phone.page, "web_operator")
+    await phone.page.locator("#activity li").first.wait_for()
+    await double_tap_across_pages(phone.button("Forget the token"), until="#token")
 
 
 async def test_reporting_and_moderating(town: Town, phone: Phone, hand: ShakyHand) -> None:

@@ -16,6 +16,7 @@ from tests.contract.pages.steps import (
     sweep,
     wake,
 )
+from tests.contract.pages.taps import tap_twice
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import eventually
@@ -47,7 +48,7 @@ async def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: Phone
     assert await is_in_reach(phone.page.get_by_role("link", name="Call 911"))
     await phone.check("night-1-warning")
     await phone.page.context.set_offline(True)
-    await phone.tap("I’m home")
+    await tap_twice(phone, "I’m home", until="text=it keeps trying")
     await expect(phone.page.get_by_role("alert")).to_contain_text("it keeps trying")
     await phone.page.context.set_offline(False)
     await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
