@@ -35,6 +35,11 @@ export const phoneTimeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZ
 
 export const knownCities = () => cities;
 
+/** Return whether a place lies within a city's bounds. @param {City} city @param {{lon: number, lat: number}} place */
+export function covers({ bounds: [west, south, east, north] }, { lon, lat }) {
+  return lon >= west && lon <= east && lat >= south && lat <= north;
+}
+
 /** @param {City} city */
 export const centreOf = (city) => ({ lon: city.centre[0], lat: city.centre[1] });
 

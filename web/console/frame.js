@@ -3,6 +3,8 @@
 // walk in progress, and the quick exit, a button that leaves the site at once.
 
 import { announcePerson, onPerson, signedIn } from "./account.js";
+import { now } from "./clock.js";
+import { deadline } from "./deadline.js";
 import { showDialog } from "./dialog.js";
 import { byId, make, say } from "./dom.js";
 import { askToEndWalk, beginEndWalk, showRefusedEnd } from "./end-walk.js";
@@ -16,7 +18,7 @@ import { remove } from "./store.js";
 import { beginTracking, endWalk, onTracking, ownWalk, tracking } from "./tracking.js";
 import { beginWarnings } from "./warning.js";
 import { walkTitle, watchState } from "./watch-state.js";
-import { t, translate } from "./words.js";
+import { clock, t, translate } from "./words.js";
 
 export { onPerson, signedIn } from "./account.js";
 export { reason } from "./words.js";
@@ -83,7 +85,9 @@ function drawWalkBar() {
   if (tracking.walk) {
     const { told = "", text, isFine } = watchState();
     say(byId("walk-bar-to"), walkTitle(tracking.walk));
-    say(byId("walk-bar-state"), `${told} ${text}`.trim());
+    const at = deadline();
+    const check = told && at && Date.parse(at) > now() ? t("asks_at", { time: clock(at) }) : "";
+    say(byId("walk-bar-state"), `${check} ${told} ${text}`.trim());
     bar.classList.toggle("fine", isFine);
   } else if (!bar.hidden) {
     say(byId("walk-bar-to"), t("unwatched"));

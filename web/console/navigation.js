@@ -4,6 +4,7 @@
 
 import { signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
+import { covers, knownCities } from "./city.js";
 import { drawDeadline } from "./deadline.js";
 import { byId, inputById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
@@ -143,7 +144,9 @@ function draw() {
   }
   drawWatch(walk);
   drawTurn(guide, walk);
-  if (hasMoved && isFollowing) {
+  // Outside every city the map is empty, so it stays on the route.
+  const isOffMap = fix && line.length > 0 && knownCities().length > 0 && !knownCities().some((city) => covers(city, fix));
+  if (hasMoved && isFollowing && !isOffMap) {
     scene.fit([[fix.lon, fix.lat]]);
   } else if (isNew && line.length) {
     scene.fit(line);

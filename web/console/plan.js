@@ -3,7 +3,7 @@
 
 import { onPerson, signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
-import { centreOf, currentCity } from "./city.js";
+import { centreOf, covers, currentCity } from "./city.js";
 import { isUnmapped, showCity } from "./coverage.js";
 import { buttonById, byId, inputById, make, say } from "./dom.js";
 import { knownContacts } from "./emergency.js";
@@ -182,7 +182,9 @@ export function chooseMode(chosenMode) {
 /** Show a city and start from its centre, so that one tap on the map finds a walk. @param {import("./city.js").City} chosenCity */
 export function chooseCity(chosenCity) {
   city = chosenCity;
-  to.set(null);
+  if (!to.place || !covers(city, to.place)) {
+    to.set(null);
+  }
   origin = { ...centreOf(city), name: t("city_centre", { city: city.display_name }) };
   from.set(origin);
   week.in(city.time_zone);

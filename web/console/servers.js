@@ -13,8 +13,10 @@ function tree(leader, followers) {
 
 function standby({ name, state, link, sync_state: sync, replay_lag_s: lag, unreplayed_bytes: bytes }) {
   const role = sync === "sync" || sync === "quorum" ? "Synchronous standby" : "Standby";
-  const time = lag !== null && lag < 1 ? `${number(lag * 1000)} ms` : `${number(lag, 1)} s`;
-  return server(state, name, link === "absent" ? "Standby, not connected" : `${role}, ${time} and ${number(bytes / 1000)} kB behind`);
+  const time = lag < 1 ? `${number(lag * 1000)} ms` : `${number(lag, 1)} s`;
+  const size = `${number(bytes / 1000)} kB`;
+  const distance = lag === null ? size : `${time} and ${size}`;
+  return server(state, name, link === "absent" ? "Standby, not connected" : `${role}, ${distance} behind`);
 }
 
 /** Draw the field `primary` of the API function `operator_concerns`. */

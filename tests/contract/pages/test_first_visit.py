@@ -36,6 +36,8 @@ async def test_a_link_leads_through_the_sign_in_to_a_timer(town: Town, phone: Ph
     await sign_up(town, phone.page)
     await phone.tap("Go without a contact")
     await expect(phone.page.get_by_role("heading", name="Your timer is running")).to_be_visible()
+    await phone.page.goto(f"{phone.url}/contacts")
+    await expect(phone.page.locator("#walk-bar")).to_contain_text("We check on you at")
 
 
 async def test_an_evening_is_accessible_with_text_at_200_percent(town: Town, phone: Phone) -> None:
@@ -82,3 +84,31 @@ async def test_an_evening_is_accessible_with_text_at_200_percent(town: Town, pho
     await check("alert", "#care")
     await page.goto(town.invite(phone.walker)[0])
     await check("invitation", "#accept")
+
+
+SPY_ON_THE_MAP = """async () => {
+  const files = performance.getEntriesByType("resource").map(({name}) => name);
+  const {scene} = await import(files.find(name => name.endsWith("/scene.js")));
+  scene.fit = view => { window.view = view; };
+}"""
+
+
+@pytest.mark.parametrize("city_first", [True, False])
+async def test_a_visitor_keeps_her_route(town: Town, phone: Phone, city_first: bool) -> None:
+    page, city = phone.page, town.call("cities", phone.walker)[0]["display_name"]
+    somebody_agrees(town, phone.walker)
+    await phone.move(*LISBON)
+    await phone.sign_in()
+    await (phone.tap(city) if city_first else phone.button(city).wait_for())
+    destination = page.get_by_role("combobox", name="To")
+    await destination.fill("8th Street")
+    await page.get_by_role("option").first.click()
+    if not city_first:
+        await phone.tap(city)
+    assert "8th Street" in await destination.input_value()
+    await expect(page.get_by_role("radio").first).to_be_visible()
+    await page.evaluate(SPY_ON_THE_MAP)
+    await phone.tap("Start")
+    await page.get_by_role("dialog").get_by_role("button", name="Start").click()
+    await expect(page.locator("#watch-times")).to_be_visible()
+    assert len(await page.evaluate("view")) > 1, "the map shows the route, not an empty Lisbon"

@@ -90,3 +90,14 @@ async def test_the_root_url_gives_browsers_the_console_and_programs_the_openapi_
     java = "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2"
     for accept in ("*/*", "application/json", java):
         assert "openapi" in httpx.get(town.api.url, headers={"accept": accept}).json()
+
+
+async def test_a_lag_that_is_not_measured_is_left_out(town: Town, page: Page) -> None:
+    await open_desk(town, page, "web_operator")
+    draw = """async standby => {
+      const files = performance.getEntriesByType("resource").map(({name}) => name);
+      const {postgresPicture} = await import(files.find(name => name.endsWith("/servers.js")));
+      return postgresPicture({standbys: [standby]})[1].textContent;
+    }"""
+    standby = {"name": "replica", "replay_lag_s": None, "unreplayed_bytes": 2000}
+    assert "Standby, 2 kB behind" in await page.evaluate(draw, standby)
