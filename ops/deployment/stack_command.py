@@ -382,6 +382,7 @@ def _stop(profile: Profile) -> None:
     with step("Stopping all programs"):
         if copy := beside.find(profile.servers):
             copy.stop()
+        profile.supervisor.stop_process(PLAYGROUND)  # It ends Robin's alarm through the gateway.
         profile.supervisor.stop_process("gateway")
         if service.is_meant():
             service.stop()

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import AsyncIterator
+from datetime import UTC, datetime
 from pathlib import Path
 
 import httpx
 import pytest
 from playwright.async_api import Page, expect
 
+from ops.cli.demo.people import PHONES
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.chromium import ONLY_2D, chromium
 from tests.support.stack import Stack
@@ -106,3 +108,57 @@ async def test_its_links_lead_to_the_platform(stack: Stack, page: Page) -> None:
     await desk.get_by_role("heading", name="Limits").click()
     await double_the_text_on_a_phone(desk)
     await assert_accessible(desk)
+
+
+def use_link(stack: Stack, to: str, path: str, function: str, since: str = "", **more: str) -> None:
+    """Call a function with the token of the newest link to `path` that `to` got after `since`."""
+
+    def links() -> list[str]:
+        messages = httpx.get(f"{stack.playground}/messages", params={"to": to}).json()
+        new = [each for each in messages if each["written_at"] > since]
+        return [link for each in new for link in each["links"] if f"/{path}#" in link]
+
+    body = {"token": wait_for(links, "the link")[0].partition("#")[2]} | more
+    httpx.post(f"{stack.playground}/rpc/{function}", json=body).raise_for_status()
+
+
+async def test_the_story_names_the_contact_who_helps(stack: Stack, page: Page) -> None:
+    await choose(page, "Play a walk", "takes the safest way")
+    since = datetime.now(UTC).isoformat()
+    await choose(page, "presses SOS", "may need help")
+    use_link(stack, "Alex@wexbourne.org", "alert", "acknowledge_by_link", since)
+    await expect(page.get_by_role("heading", level=1)).to_have_text("Alex is helping")
+    await choose(page, "she is safe", "Robin is safe")
+
+
+async def test_the_story_goes_on_after_sam_has_withdrawn(stack: Stack, page: Page) -> None:
+    await choose(page, "Play a walk", "takes the safest way")
+    use_link(stack, PHONES["Sam"], "contact", "withdraw_contact")
+    await choose(page, "She arrives", "Robin is home")
+    await choose(page, "Play a walk", "takes the safest way")
+    await choose(page, "presses SOS", "may need help")
+    await expect(page.get_by_role("button", name="Answer as Sam")).to_be_enabled()
+    await choose(page, "she is safe", "Robin is safe")
+
+
+@pytest.mark.parametrize("answer", ["more_time", "help"])
+async def test_the_story_follows_her_own_answer(stack: Stack, page: Page, answer: str) -> None:
+    await choose(page, "Play a walk", "takes the safest way")
+    since = datetime.now(UTC).isoformat()
+    await page.get_by_role("button", name="is late").press("Enter")
+    use_link(stack, PHONES["Robin"], "check-in", "check_in_by_link", since, answer=answer)
+    if answer == "help":
+        await choose(page, "she is safe", "Robin is safe")
+    else:
+        await expect(page.get_by_role("heading", level=1)).to_have_text("Robin is home")
+
+
+@pytest.mark.servers
+async def test_stopping_the_platform_ends_the_story(stack: Stack, page: Page) -> None:
+    await choose(page, "Play a walk", "takes the safest way")
+    await choose(page, "presses SOS", "may need help")
+    stack.run("down")
+    stack.up()
+    newest = "select state from core.alerts where journey_id is not null order by raised_at desc"
+    with stack.connect("owner", "primary") as owner:
+        assert owner.execute(newest).fetchone() == ("resolved",)

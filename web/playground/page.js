@@ -10,7 +10,7 @@ const STORY_MS = 300;
 const OUTBOX_MS = 1500;
 const STAGES = {
   idle: ["See a walk being watched", "Robin and her friend Sam are made up. Every call that they make to this platform is real."],
-  starting: ["Robin is getting ready", "She signs in, and Sam agrees to be her emergency contact."],
+  starting: ["Robin is getting ready", "She signs in, and Sam and Alex agree to be her emergency contacts."],
   walking: ["Robin takes the safest way home", "The platform is watching her walk. You decide what happens next."],
   arriving: ["Robin is nearly home", "She has asked the platform to tell Sam when she arrives."],
   arrived: ["Robin is home", "Sam gets one message, and nobody was alarmed."],
@@ -18,8 +18,8 @@ const STAGES = {
   late: ["Robin is late", "The platform asks her first. Here she has 5 seconds to answer, instead of 5 minutes."],
   overdue: ["Robin does not answer", "She gets a last warning before her contacts are alerted."],
   alarm: ["Robin may need help", "Now you are Sam. Open his link, and say that you will help."],
-  answered: ["Sam is helping", "The alarm is answered. Robin is told, and the escalation pauses."],
-  safe: ["Robin is safe", "Everybody who was alerted gets the all-clear."],
+  answered: ["{helper} is helping", "The alarm is answered. Robin is told, and the escalation pauses."],
+  safe: ["Robin is safe", "The alarm is over. Her contacts get the all-clear, unless they closed it themselves."],
   failed: ["The walk has stopped", ""],
 };
 
@@ -45,7 +45,7 @@ function showStrip({ calls, partitions }) {
 function showStory(state) {
   const [headline, detail] = STAGES[state.stage];
   byId("story").dataset.stage = state.stage;
-  say(byId("headline"), headline);
+  say(byId("headline"), headline.replace("{helper}", state.helpers[0] ?? "A contact"));
   say(byId("detail"), state.error || detail);
   for (const button of buttons) {
     button.hidden = !state.choices.includes(button.value);

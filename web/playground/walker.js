@@ -27,7 +27,8 @@ function drawRoutes(shortest, safest) {
   map?.setWalks([feature("other", shortest), feature("chosen", safest)]);
   map?.mark("from", point(safest.line[0]));
   map?.mark("to", point(safest.line.at(-1)));
-  map?.show([...shortest.line, ...safest.line], { padding: { top: 44, bottom: 24, left: 32, right: 64 }, isInstant: true });
+  // The padding allows for the legend, which takes its height from the map after the first fit.
+  map?.show([...shortest.line, ...safest.line], { padding: { top: 64, bottom: 40, left: 32, right: 64 }, isInstant: true });
 }
 
 /** @param {Walk | null} walk */

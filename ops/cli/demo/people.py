@@ -11,7 +11,7 @@ from uuid import uuid4
 import httpx
 
 from common.settings import settings
-from ops.cli.demo.mail import Mail
+from ops.cli.demo.mail import Mail, Message
 from ops.shared.errors import OperatorError
 from saferoute_client import SafeRoute, SafeRouteError
 
@@ -75,13 +75,26 @@ class Person:
 async def meet(robin: Person, sam: Person, mail: Mail) -> None:
     """Sign in Robin and Sam, and make Sam and Alex accepted contacts of Robin."""
     await asyncio.gather(robin.sign_in(), sam.sign_in())
-    there = {contact["name"] for contact in await robin.call("my_contacts")}
+    there = {contact["name"]: contact for contact in await robin.call("my_contacts")}
 
-    async def invite(name: str, channel: str, address: str) -> None:
+    async def invitation(name: str, channel: str, address: str) -> Message:
         since = time.time()
         contact = {"name": name, "channel": channel, "address": address, "from_name": robin.name}
-        await robin.call("add_contact", contact_id=str(uuid4()), **contact)
-        if not (links := (await mail.wait(address, since))["links"]):
+        if name in there:
+            # A visitor has said no in this contact's name. Invitations are limited, but the old
+            # link still works.
+            for message in mail.messages(address):
+                if robin.name in message["text"] and "/contact#" in message["text"]:
+                    return message
+            await robin.call("resend_contact_invitation", contact_id=there[name]["contact_id"])
+        else:
+            await robin.call("add_contact", contact_id=str(uuid4()), **contact)
+        return await mail.wait(address, since)
+
+    async def agree(name: str, channel: str, address: str) -> None:
+        if name in there and there[name]["state"] == "accepted":
+            return
+        if not (links := (await invitation(name, channel, address))["links"]):
             raise OperatorError(
                 f"the demo's invitation to {name} has no link: run `saferoute check`"
             )
@@ -91,7 +104,7 @@ async def meet(robin: Person, sam: Person, mail: Mail) -> None:
             await sam.call("connect_contact", token=token)
 
     contacts = ((sam.name, "sms", sam.phone), ("Alex", "email", "alex@wexbourne.org"))
-    await asyncio.gather(*(invite(*each) for each in contacts if each[0] not in there))
+    await asyncio.gather(*(agree(*each) for each in contacts))
 
 
 def run(story: Coroutine[Any, Any, None]) -> None:

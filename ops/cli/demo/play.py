@@ -3,6 +3,7 @@
 import asyncio
 import time
 from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 from math import ceil, inf
 from typing import Any
 
@@ -52,6 +53,7 @@ class Play:
         self._stopped_at = inf
         self._outing: Outing | None = None
         self._partitions: list[dict[str, Any]] = []
+        self._helpers: list[str | None] = []
         self._task: asyncio.Task[None] | None = None
 
     def choose(self, choice: str) -> bool:
@@ -83,6 +85,7 @@ class Play:
             "stage": self._stage,
             "error": self._error,
             "choices": self._choices,
+            "helpers": self._helpers,
             "walk": walk,
             "calls": list(self._calls.values()) if outing else [],
             "partitions": self._partitions,
@@ -125,12 +128,17 @@ class Play:
         self._outing = outing = await Outing.start(self._robin, trip)
         await self._walk(outing)
         self._stopped_at = time.time()  # Sam's earlier messages belong to another story.
+        if self._stage != "arriving":
+            raise_alarm = self._be_late if self._choice == "late" else self._press_sos
+            if alert_id := await raise_alarm(outing):
+                await self._await_help(alert_id)
+            else:
+                self._choice = "arrive"
+                await self._walk(outing)
         if self._stage == "arriving":
             await outing.walk.watch(**outing.checks | {"tell_arrival": True})
             await outing.walk.arrive()
         else:
-            raise_alarm = self._be_late if self._choice == "late" else self._press_sos
-            await self._await_help(await raise_alarm(outing))
             await outing.walk.end()
         await outing.walk.received()
         return "arrived" if self._stage == "arriving" else "safe"
@@ -158,16 +166,25 @@ class Play:
             for leaf in self._partitions:
                 await cursor.execute(f"analyze (skip_locked) {leaf['name']}")
 
-    async def _be_late(self, outing: Outing) -> str:
-        """Move her deadline to now, ignore both warnings, and return the id of the alarm."""
+    async def _be_late(self, outing: Outing) -> str | None:
+        """Move her deadline to now, ignore both warnings, and return the id of the alarm.
+
+        The visitor can answer for her, by a link in the outbox. Return None if she gets more time.
+        """
         self._stage, walk = "stopped", outing.walk
         await walk.watch(**outing.checks | {"expected_at": self._robin.api.time(), "grace": _GRACE})
         await walk.received()
-        while not (alert_id := (await walk.refresh())["alert_id"]):
+        soon = datetime.now(UTC) + timedelta(minutes=1)
+        while not (alert_id := (watch := await walk.refresh())["alert_id"]):
+            for alert in await self._robin.call("my_alerts", limit=1):
+                if not alert["ended_at"]:
+                    return str(alert["alert_id"])
             if walk.state == "ended":
                 raise OperatorError("Robin's walk was ended before its alarm.")
             if walk.state in ("late", "overdue"):
                 self._stage = walk.state
+            elif (due := watch["arrival_due_at"]) and datetime.fromisoformat(due) > soon:
+                return None
             await asyncio.sleep(_TICK_S)
         return alert_id
 
@@ -181,7 +198,12 @@ class Play:
         """Follow the alert until Sam closes it, or the visitor lets Robin say that she is safe."""
         alert = await self._robin.api.alert(alert_id)
         self._stage, self._choice = "alarm", None
-        while not (await alert.refresh())["ended_at"]:
+        while not (status := await alert.refresh())["ended_at"]:
+            self._helpers = [
+                each["name"]
+                for each in status["recipients"]
+                if any(delivery["state"] == "acknowledged" for delivery in each["deliveries"])
+            ]
             self._stage = "answered" if alert.state == "acknowledged" else "alarm"
             if self._choice:
                 await alert.resolve()

@@ -78,7 +78,7 @@ class Playground:
 
     def _messages(self, request: Request) -> Response:
         # A phone number's plus sign becomes a space unless the caller escapes it.
-        to = request.query_params.get("to", "").replace(" ", "+") or None
+        to = request.query_params.get("to", "").replace(" ", "+").lower() or None
         return JSONResponse(list(islice(self._mail.messages(to), _MOST_MESSAGES)), headers=_PRIVATE)
 
     def _operate(self, _request: Request) -> Response:
