@@ -19,7 +19,7 @@ _SYMBOL = re.compile(r"[?\u00bf\u2600-\u27bf\U0001f000-\U0001faff]")
 _SEPARATORS = re.compile(r'[\s.,!"\u00a1\u0964\u2013\u2014\u201c\u201d:;()*/_~#&+-]+')
 _CRIES = ("help", "own_help")
 _ANSWERS = ("yes", "ok", "coming", "home", "arrived", "safe", "no", "cannot")
-_CALM = ("yes", "ok", "coming", "home", "arrived", "delay", "reason", "filler")
+_CALM = ("yes", "ok", "coming", "home", "arrived", "delay", "reason", "detail", "filler")
 """The meanings of the phrases that a walker's good news can consist of."""
 
 

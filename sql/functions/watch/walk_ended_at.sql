@@ -5,7 +5,10 @@ as $$
 begin
     return least(
         p_journey.ended_at,
-        (select w.ended_at from core.watches as w where w.journey_id = p_journey.journey_id and w.reason <> 'alert_closed')
+        (
+            select w.ended_at from core.watches as w
+            where w.journey_id = p_journey.journey_id and w.reason <> 'alert_closed'
+        )
     );
 end
 $$;

@@ -30,18 +30,18 @@ from (
     (1, 'contact', 'missing', '{missing}', '{no,reason,delay}'),
     (1, 'contact', 'cannot', '{cannot}', '{no,ok,reason,delay}'),
     (2, 'walker', 'coming', '{coming}', '{yes,ok,delay,reason,detail}'),
-    (2, 'walker', 'coming', '{ok,reason}', '{yes,delay,detail}'),
-    (2, 'walker', 'coming', '{yes,reason}', '{detail}'),
     (2, 'contact', 'coming', '{coming}', '{yes,ok,delay}'),
     (3, 'anybody', 'yes', '{yes}', '{}'),
     (4, 'anybody', 'ok', '{ok}', '{yes}'),
     (4, 'walker', 'ok', '{ok}', '{yes,detail}'),
-    (5, 'walker', 'arrived', '{arrived}', '{yes,ok}'),
-    (5, 'contact', 'found', '{yes,met}', '{detail}'),
-    (5, 'contact', 'found', '{yes,well}', '{detail}'),
-    (6, 'walker', 'home', '{home}', '{yes,ok,arrived}'),
-    (6, 'contact', 'safe', '{safe}', '{yes,met,well,detail}'), -- Not ok: "sure she's fine" is a guess.
-    (6, 'contact', 'safe', '{met,well}', '{yes,detail}')
+    (5, 'walker', 'coming', '{ok,reason}', '{yes,delay,detail}'),
+    (5, 'walker', 'coming', '{yes,reason}', '{detail}'),
+    (6, 'walker', 'arrived', '{arrived}', '{yes,ok}'),
+    (6, 'contact', 'found', '{yes,met}', '{detail}'),
+    (6, 'contact', 'found', '{yes,well}', '{detail}'),
+    (7, 'walker', 'home', '{home}', '{yes,ok,arrived}'),
+    (7, 'contact', 'safe', '{safe}', '{yes,met,well,detail}'), -- Not ok: "sure she's fine" is a guess.
+    (7, 'contact', 'safe', '{met,well}', '{yes,detail}')
 ) as r (rank, sender, meaning, needs, allows);
 comment on view core.reply_readings is
 'What a reply means, by the kinds of phrase in it. Any other combination, such as "no" with "home", means nothing.';
