@@ -30,7 +30,8 @@ class Caller(Answerer):
             if not any(fact.id == press_id for fact in self.record.of(self.name, "pressed")):
                 evening.note(
                     "pressed", self.name, id=press_id, made=made, words=words, by=by,
-                    countdown=countdown if by in ("phone", "laptop") else None,
+                    countdown=(countdown or self.traits.get("countdown"))
+                    if by in ("phone", "laptop") else None,
                     looks_old=evening.now - made - self.traits.get("clock", 0) > 1,
                     is_silent=silent if by in ("phone", "laptop") else None,
                     alert=answer.get("joined_alert_id") or answer.get("alert_id"),

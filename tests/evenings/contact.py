@@ -31,6 +31,8 @@ class Contact:
         self.invitations, self._trackers, self._is_asleep = {}, {}, False
         evening.owners |= {self.phone: name, self.address: name}
         self.server.run(_SIGN_UP, self.user_id, self.phone)
+        if seconds := traits.get("countdown"):
+            self.rpc("set_alert_settings", countdown_s=seconds)
         if traits.get("undecided"):
             evening.note("undecided", name)
         if self.code:

@@ -112,7 +112,7 @@ def calls_are_told(r: Record, her: str) -> Findings:
             yield told or looks, "a call for help was not told", press.at
             pages = [r.pages[m.alert] for m in told if m.alert in r.pages]
             if press.words and pages and not looks:
-                words = [each["text"] for page in pages for each in page["messages"]]
+                words = [each["text"] for page in pages for each in page.get("messages", ())]
                 yield press.words in words, "her words were lost", press.at
     for joined in r.of(her, "accepted"):
         due = r.after(joined.at, _SOON_S, joined.who)

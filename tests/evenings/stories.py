@@ -61,7 +61,7 @@ def shrink(steps: list[Step], fails: Callable[[list[Step]], bool]) -> list[Step]
     return steps
 
 
-def _plotted(number: int) -> list[Step]:
+def plotted(number: int) -> list[Step]:
     """Return a plot. Its alternatives take turns at first, and are later combined by chance."""
     turn, nth = divmod(number, len(PLOTS))
     chance = Random(number)
@@ -80,8 +80,8 @@ def _plotted(number: int) -> list[Step]:
 
 
 def draw(seed: int) -> list[Step]:
-    if seed < FIRST_HECTIC_SEED and seed % 2:
-        return _plotted(seed // 2)
+    if seed < FIRST_HECTIC_SEED and seed % 3:
+        return plotted(seed - seed // 3 - 1)
     author = _Author if seed < FIRST_HECTIC_SEED else _HecticAuthor
     if seed >= FIRST_SEED_OF_RIDES:
         author = _AuthorOfRides

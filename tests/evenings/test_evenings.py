@@ -7,7 +7,7 @@ import pytest
 from tests.evenings.judge import PROMISES
 from tests.evenings.play import play, shortest_story
 from tests.evenings.server import server_on
-from tests.evenings.stories import FIRST_SEED_OF_RIDES, PLOTS, draw, read
+from tests.evenings.stories import FIRST_SEED_OF_RIDES, PLOTS, draw, plotted, read
 
 STORIES = (Path(__file__).parent / "faults.txt").read_text().split("\n\n")
 NOT_PLAYED = {
@@ -44,12 +44,12 @@ def test_a_known_fault_stays_mended(server, story):
 
 
 def test_seeded_evenings_keep_every_promise(server):
-    assert set().union(*(check(server, draw(seed)) for seed in range(60))) == set(PROMISES)
+    assert set().union(*(check(server, draw(seed)) for seed in range(0, 180, 3))) == set(PROMISES)
 
 
 def test_the_plots_keep_every_promise_and_use_every_call_that_has_no_reason(server):
     for number in range(3 * len(PLOTS)):
-        check(server, draw(2 * number + 1))
+        check(server, plotted(number))
     check(
         server, read("00:00 Ana joins\n00:00 Bea joins\n00:10 Ana presses sos\n00:20 Bea withdraws")
     )
@@ -69,7 +69,7 @@ def test_a_broken_rule_is_found_and_shrunk_to_a_short_story(primary, renew_templ
         broken.database.execute(
             "delete from evening.alert_transitions where event = 'consent_changed'"
         )
-        steps = next(s for s in map(draw, range(0, 200, 2)) if fault in play(broken, s)[0].faults)
+        steps = next(s for s in map(draw, range(0, 300, 3)) if fault in play(broken, s)[0].faults)
         story = read(shortest_story(broken, steps, fault))
     assert len(story) <= 6 < len(steps)
     assert "accepts" in [step.does for step in story]

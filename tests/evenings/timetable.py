@@ -123,6 +123,9 @@ def good_news_is_true(r: Record, her: str) -> Findings:
     for m in r.sent(her, ALL_CLEARS - {"cancelled", "resolved"}):
         closers = {f.who for f in r.of(her, "closed") if f.at <= m.at}
         yield len(closers) > 1 or m.alert not in hidden, "one contact ended duress", m.at
+        warned = {each.alert for each in r.sent(her, _DURESS, until=m.at)}
+        is_over = all(r.ended_at(her, alert) < m.at + 1 for alert in warned)
+        yield is_over, "an all-clear came during duress", m.at
     for closed in r.of(her, "closed"):
         if closed.is_over and closed.by == "sms":
             calls = [m for m in r.sent(her, CALLS) if m.alert == closed.alert]
@@ -142,11 +145,15 @@ def home_wakes_nobody(r: Record, her: str) -> Findings:
             granted = 2 * GRACE_S - 5 + 900 * bool(is_extended)
             yield not 1 < m.at - f.at < granted, "her check-in was ignored", f.at
         for end in [f for f in r.of(her, "ended") if f.alert][:1] if len(walks) == 1 else ():
-            yield end.looks_over or r.of(her, "wrote"), "she could not end her alert", end.at
+            yield (
+                end.looks_over or r.of(her, "wrote", "closed", "said_home"),
+                "she could not end her alert",
+                end.at,
+            )
             again = r.sent(her, {"alert_overdue"}, since=end.at + 1, until=end.at + 600)
             if end.is_over and end.at > walks[0].due:
                 yield not again, "her own all-clear was followed by the same alarm", end.at
-    acts = r.of(her, "pressed", "ended", "wrote", "set_out")
+    acts = r.of(her, "pressed", "ended", "wrote", "closed", "set_out")
     if [f.kind for f in acts[:2]] == ["pressed", "ended"] and not r.has_repeated_calls:
         press, end = acts[:2]
         yield end.looks_over, "she could not end her alert", end.at
@@ -169,6 +176,9 @@ def one_story(r: Record, her: str) -> Findings:
         yield len(calls) <= len(causes), "one call was told twice", r.until
         news = [m.alert for m in r.sent(her, ENDS, who)]
         yield len(news) == len(set(news)), "an end was told twice", r.until
+    for said in r.of(her, "said_home")[:1] if not r.of(her, "pressed", "ended") else ():
+        for m in r.sent(her, CONCERNS, until=said.at)[-1:] if said.by in ("sms", "link") else ():
+            yield r.sent(her, ENDS, m.to) or r.of(her, "closed"), "her alarm stayed open", said.at
     for act in _first_acts(r, her)[:1]:
         until = min(_next_act(r, her, act.at), act.at + 1800)
         if act.kind == "helped":
@@ -179,6 +189,15 @@ def one_story(r: Record, her: str) -> Findings:
     for act in [f for f in _first_acts(r, her) if f.kind != "helped"][:1]:
         if act.kind in ("closed", "was_ignored"):
             yield act.is_over, "a contact could not end the alarm", act.at
+    acts = r.of(her, *_ACTS)
+    if [f.kind for f in acts] in (["pressed"], ["pressed", "helped"]):
+        # The tiers of her SOS have two calls in these minutes. An alarm of her watch adds none.
+        calls = [
+            m.to
+            for m in r.sent(her, ALARMS, None, acts[0].at, acts[0].at + 590)
+            if m.channel == "voice"
+        ]
+        yield all(calls.count(who) <= 2 for who in calls), "an escalation began twice", acts[0].at
     if r.until > 86_500:
         yield r.sent(her, ENDS), "a contact never heard of the end", r.until
 

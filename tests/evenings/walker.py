@@ -100,11 +100,12 @@ class Walker(Contact):
         evening.send(partial(end, arrived=not left_alarm), -evening.now - 1 if left_alarm else 500)
         evening.note("walked_before", self.name)
 
-    def starts_again(self):
+    def starts_again(self, minutes=0):
         if self._is_timer or self._is_in_taxi:  # Her laptop continues these instead.
             return
         if self.walks and HOME in self.ahead and abs(self.place) > 150 and not self.is_missing:
             self._upload()
+            self._allowed_s = 60 * minutes or self._allowed_s
             self._start("laptop")
 
     def _start(self, device):
@@ -156,6 +157,14 @@ class Walker(Contact):
         walks[0].due = due
         evening.last_until(due + 2 * GRACE_S + 100)
         evening.send(lambda: None)
+
+    def takes_other_route(self):
+        """Walk round a block, and give the watch that route without a new time."""
+        if self.walks and self.ahead == [HOME] and self.evening.is_online:
+            self.ahead = [self.place + 250j, HOME]
+            line = [list(degrees(corner).values()) for corner in (self.place, *self.ahead)]
+            route = json.dumps({"type": "LineString", "coordinates": line})
+            self.rpc("replace_route", journey_id=self.walks[-1], route=route)
 
     def _move(self):
         now = self.evening.now
@@ -248,6 +257,10 @@ class Walker(Contact):
             self.ahead, self.is_missing = [], True
             if self._allowed_s and (self._every or self._checks):
                 self._be_noticed(self._every or 360)
+
+    def goes_quiet(self):
+        if self.walks and self._every and not self.ahead:
+            self._be_noticed(self._every)
 
     def collapses(self):
         """Lie still, while her phone goes on sending."""
