@@ -96,6 +96,17 @@
     }
   }
 
+  /** An ignored tap must not take the focus from a field that the first tap has opened. @param {MouseEvent} event */
+  function keepFocus(event) {
+    var spot = { x: event.clientX, y: event.clientY };
+    var isIgnored = controlsNear(spot).some(function (seen) {
+      return seen.control.hasAttribute("data-settling");
+    });
+    if (isIgnored && !(/** @type {Element} */ (event.target).closest("input, select, textarea"))) {
+      event.preventDefault();
+    }
+  }
+
   function forgetTap() {
     tap = null;
   }
@@ -125,6 +136,7 @@
     takeTapOver();
     addEventListener("pagehide", handTapOn);
     addEventListener("click", noteTap, true);
+    addEventListener("mousedown", keepFocus, true);
     addEventListener("scroll", settleNewControls, true);
     // The finger has moved on: it presses again, or it scrolls.
     ["mousedown", "pointercancel", "wheel"].forEach(function (name) {

@@ -1,5 +1,6 @@
 """Browser tests in which buttons are tapped twice, and the second tap must press nothing."""
 
+import asyncio
 import uuid
 from dataclasses import dataclass, field
 
@@ -34,6 +35,7 @@ from tests.contract.pages.taps import (
 from tests.support.console import STORE, Phone
 from tests.support.served_town import PASSWORD, Town, open_desk, sign_up
 from tests.support.serving import bearer
+from tests.support.waiting import eventually
 
 OFFERED = """() => [...document.querySelectorAll("main button, dialog button")]
   .filter((button) => button.checkVisibility({visibilityProperty: true}) && !button.disabled)
@@ -150,6 +152,15 @@ async def test_the_page_of_a_warning(town: Town, phone: Phone, hand: ShakyHand) 
     await fall_asleep(town, phone, "arrival_due", 28)
     await hand.tap("I need more time", "I’m OK", "I need help", until=".banner.alarm")
     assert (of_watch(town, phone, "ended_at"), alerts(town, phone)) == (None, ["active"])
+
+
+async def test_arriving_from_a_warning(town: Town, phone: Phone) -> None:
+    await start_timer(town, phone)
+    sweep(town, 21)
+    await wake(phone.page)
+    await double_tap(phone.page.locator("#warning-arrived"), until="text=You arrived at")
+    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "state") == "ended")
+    assert (of_watch(town, phone, "count(*)"), alerts(town, phone)) == (1, [])
 
 
 async def test_an_sos_before_signing_in(town: Town, phone: Phone, hand: ShakyHand) -> None:

@@ -25,6 +25,11 @@ from tests.contract.pages.steps import (
     sweep,
     wake,
 )
+from tests.contract.pages.taps import (
+    DIALOG,
+    NO_DIALOG,
+    tap_twice,
+)
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, sign_up, somebody_agrees
 from tests.support.waiting import eventually
@@ -50,9 +55,9 @@ async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone:
     await question.get_by_label("Phone number or e-mail").fill("+442079460321")
     await question.get_by_label("Your name").fill("Ana")
     await phone.check("first-3-contact")
-    await phone.tap("Send the invitation")
+    await tap_twice(phone, "Send the invitation", until=phone.button("Done"))
     await expect(question).to_contain_text("Invitation sent to +442079460321")
-    await phone.tap("Done")
+    await tap_twice(phone, "Done", until="text=Yes, use a tracker app")
     await expect(page.get_by_role("dialog")).to_contain_text("while the screen is off")
     await page.get_by_label("Yes, use a tracker app").check()
     await phone.check("first-3-lock")
@@ -151,7 +156,7 @@ async def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
     await expect(warning).to_contain_text(f"{due}, or we alert your contacts.")
     assert "vibration" in await page.evaluate("signals")
     await phone.check("missing-1-warning")
-    await phone.tap("I’m OK")
+    await tap_twice(phone, "I’m OK", until=NO_DIALOG)
     await expect(warning).to_be_hidden()
     assert of_watch(town, phone, "state") == "active"
 
@@ -191,7 +196,7 @@ async def test_an_offline_sos_offers_an_sms_and_is_sent_later(town: Town, phone:
     assert "38.90030,-77.03400" in text
     await phone.check("offline-1-sos")
     await page.reload()
-    await phone.tap("Nobody has been alerted yet")
+    await tap_twice(phone, "Nobody has been alerted yet", until=DIALOG)
     assert alerts(town, phone) == []
 
     await page.context.set_offline(False)
@@ -244,7 +249,7 @@ async def test_an_accidental_sos_tap_can_be_cancelled_before_anybody_is_alerted(
     await expect(dialog).to_contain_text("in a few seconds")
     await phone.tap("Cancel SOS")
     await expect(dialog).to_contain_text("Alert cancelled")
-    await phone.tap("Help nearby")
+    await tap_twice(phone, "Help nearby", until="#nearby")
     await expect(dialog.last).to_contain_text("no place nearby")
     await phone.tap("Close")
     await phone.tap("Close")

@@ -4,6 +4,9 @@ import pytest
 from playwright.async_api import expect
 
 from tests.contract.pages.steps import ALARM_LINK, SOS, TIMER, fall_asleep, of_watch
+from tests.contract.pages.taps import (
+    tap_twice,
+)
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, sign_up, somebody_agrees
 
@@ -16,11 +19,14 @@ async def test_a_visitor_is_offered_the_cities(town: Town, phone: Phone, positio
     somebody_agrees(town, phone.walker)
     await (phone.move(*position) if position else page.context.grant_permissions([]))
     await phone.sign_in()
-    await phone.tap(town.call("cities", phone.walker)[0]["display_name"])
+    city = town.call("cities", phone.walker)[0]["display_name"]
+    await tap_twice(phone, city, until="#city-list")
     await phone.check("visitor-1-city")
     await page.get_by_role("combobox", name="To").fill("8th Street")
     await page.get_by_role("option").first.click()
     await expect(page.get_by_role("radio").first).to_be_visible()
+    await tap_twice(phone, "Set as Home", until="body:has(#save-home[hidden])")
+    assert len(town.call("my_places", phone.walker)) == 1
 
     await phone.tap(TIMER)
     await phone.tap("Start")
@@ -34,7 +40,7 @@ async def test_a_link_leads_through_the_sign_in_to_a_timer(town: Town, phone: Ph
     await phone.page.goto(f"{phone.url}/walk#timer")
     await phone.tap("Start")
     await sign_up(town, phone.page)
-    await phone.tap("Go without a contact")
+    await tap_twice(phone, "Go without a contact", until="#watch-times")
     await expect(phone.page.get_by_role("heading", name="Your timer is running")).to_be_visible()
     await phone.page.goto(f"{phone.url}/contacts")
     await expect(phone.page.locator("#walk-bar")).to_contain_text("We check on you at")

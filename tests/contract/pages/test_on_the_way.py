@@ -8,6 +8,9 @@ import pytest
 from playwright.async_api import expect
 
 from tests.contract.pages.steps import DISTANCE, leave_route, of_watch, set_out
+from tests.contract.pages.taps import (
+    tap_twice,
+)
 from tests.support.console import SCREEN, Phone
 from tests.support.served_town import Town
 
@@ -84,6 +87,11 @@ async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> N
     await places.first.click()
     await expect(page.locator("#turn")).to_contain_text("Walk to Owl <b> instead?")
     await phone.check("nearby-2-question")
+    route = of_watch(town, phone, "route")
+    await tap_twice(phone, "Not now", until="body:has(#keep-route[hidden])")
+    assert of_watch(town, phone, "route") == route
+    await phone.tap("Help nearby")
+    await places.first.click()
     await phone.tap("New route")
     await expect(page.get_by_role("heading", name="Walking to Owl <b>")).to_be_visible()
     assert of_watch(town, phone, "st_x(st_transform(destination_m, 4326))") == pytest.approx(

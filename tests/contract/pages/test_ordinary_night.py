@@ -16,7 +16,10 @@ from tests.contract.pages.steps import (
     sweep,
     wake,
 )
-from tests.contract.pages.taps import tap_twice
+from tests.contract.pages.taps import (
+    double_tap,
+    tap_twice,
+)
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import eventually
@@ -62,7 +65,7 @@ async def test_she_wakes_after_the_alarm_and_ends_it_with_her_code(town: Town, p
     town.call("set_alert_settings", phone.walker, cancel_code="1234")
     await fall_asleep(town, phone, "own_alarm_raised", 28, 34, 40)
     await expect(phone.page.get_by_role("heading")).to_have_text("We are alerting your contacts")
-    await phone.tap("I am safe")
+    await tap_twice(phone, "I am safe", until="text=Enter your code first.")
     await expect(phone.page.get_by_role("alert")).to_have_text("Enter your code first.")
     await phone.check("night-3-alarm")
     await phone.page.keyboard.type("1234\n")
@@ -77,10 +80,10 @@ async def test_after_i_am_safe_in_the_console_she_can_end_the_walk_too(town: Tow
     for later in (1, 7, 13):
         sweep(town, later)
     await phone.page.reload()
-    await phone.page.locator("#alert-safe").click()
+    await double_tap(phone.page.locator("#alert-safe"), until="text=I’m home: end the walk")
     await expect(phone.page.get_by_role("dialog")).to_contain_text("still watching your walk")
     await phone.check("night-5-safe")
-    await phone.tap("I’m home: end the walk")
+    await tap_twice(phone, "I’m home: end the walk", until="#ended")
     await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "state") == "ended")
     assert alerts(town, phone) == ["resolved"]
 
@@ -202,11 +205,11 @@ async def test_the_link_asks_before_it_ends_a_walk_far_from_home(town: Town, pho
     town.call("record_points", phone.walker, journey_id=journey_id, points=[point])
     await page.reload()
     await expect(page.get_by_role("status")).to_contain_text("Answer by")
-    await phone.button("I’m home").dblclick()
+    await tap_twice(phone, "I’m home", until="#end_anyway")
     assert "far from your destination" in await page.locator("#outcome").inner_text()
     assert of_watch(town, phone, "state") == "late"
     await phone.check("night-6-far")
-    await phone.tap("End the walk anyway")
+    await tap_twice(phone, "End the walk anyway", until="h1:has-text('Your walk is over')")
     await expect(page.get_by_role("heading")).to_contain_text("Your walk is over")
 
 

@@ -6,6 +6,10 @@ import json
 from playwright.async_api import Page, expect
 
 from tests.contract.pages.steps import HOME, START, TIMER, alerts, of_watch, set_out, sweep, wake
+from tests.contract.pages.taps import (
+    NO_DIALOG,
+    tap_twice,
+)
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import eventually
@@ -82,7 +86,7 @@ async def test_starting_another_walk_asks_about_the_first(town: Town, phone: Pho
     await phone.tap("Start")
     await expect(phone.page.get_by_role("dialog")).to_contain_text("still watching another walk")
     await phone.check("second-1-question")
-    await phone.tap("End it and start anew")
+    await tap_twice(phone, "End it and start anew", until="#watch-times")
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     states = "array_agg(state order by starts_at)"
     await asyncio.to_thread(
@@ -131,7 +135,8 @@ async def test_two_open_forms_start_one_timer(town: Town, phone: Phone, other: P
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     await other.tap("Start")
     await expect(other.page.get_by_text("still watching another walk")).to_be_visible()
-    assert of_watch(town, phone, "count(*)") == 1
+    await tap_twice(other, "Show that walk", until=NO_DIALOG)
+    assert of_watch(town, phone, "array_agg(state)") == ["active"]
 
 
 async def test_after_continue_here_the_first_device_stops_sending(

@@ -7,6 +7,9 @@ import pytest
 from playwright.async_api import Page, expect
 
 from tests.contract.pages.conftest import PRIVACY, TERMS
+from tests.contract.pages.taps import (
+    double_tap,
+)
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.served_town import Town, sign_up
 
@@ -35,7 +38,7 @@ async def test_a_walker_is_told_that_a_number_has_no_provider(
     await expect(dialog.get_by_role("alert")).to_contain_text("send text messages to this number")
     await assert_accessible(page)
 
-    await dialog.get_by_role("button", name="Sign in").click()
+    await double_tap(dialog.get_by_role("button", name="Sign in"), until="#password")
     await sign_up(town, page)
     await page.get_by_label("Your name, as they know you").fill("Zoë")
     await page.get_by_label("Name", exact=True).fill("Mum")

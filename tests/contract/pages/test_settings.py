@@ -7,6 +7,10 @@ import httpx
 import pytest
 from playwright.async_api import Page, expect
 
+from tests.contract.pages.taps import (
+    DIALOG,
+    double_tap,
+)
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.served_town import PASSWORD, Town, sign_up
 from tests.support.walks import Walk
@@ -137,7 +141,7 @@ async def test_sign_up_accepts_a_phone_number_without_a_country_code(
     town.database.execute("update core.cities set country = %s", [country])
     await page.set_viewport_size(PHONE)
     await page.goto(f"{town.api.url}/settings")
-    await page.locator("#enter").click()
+    await double_tap(page.locator("#enter"), until=DIALOG)
     dialog = page.get_by_role("dialog")
     await dialog.get_by_role("button", name="New account").click()
     await dialog.get_by_label("Phone number or e-mail").fill(typed)
@@ -160,12 +164,22 @@ async def test_contacts_can_be_invited_confirmed_and_reordered(town: Town, page:
         await page.locator("#contact-address").fill(typed)
         await page.get_by_role("button", name="Send the invitation").click()
         await expect(page.locator("#invited")).to_contain_text(f"Invitation sent to {stored}.")
+    again = page.get_by_role("button", name="Invite again: Mum")
+    await double_tap(again, until="text=Invitation sent to +442079460666")
+    assert (
+        town.one("select count(*) from core.outbound_messages where address = %s", "+442079460666")
+        == 2
+    )
     await page.get_by_label("Code that Sam reads").fill(town.one(CODE_SENT, stored))
-    await page.keyboard.press("Enter")
+    await double_tap(page.get_by_role("button", name="Confirm").last, until=".tag.accepted")
     await expect(page.get_by_text("Agreed", exact=True)).to_be_visible()
     await page.get_by_role("button", name="Move Sam up").press("Enter")
     await expect(page.locator("#people strong")).to_have_text(["Sam", "Mum <b>"])
     await expect(page.get_by_role("button", name="Move Sam down")).to_be_focused()
+    for direction, first in (("down", "Mum <b>"), ("up", "Sam")):
+        arrow = page.get_by_role("button", name=f"Move Sam {direction}")
+        await double_tap(arrow, until=f"#people li:first-child:has-text('{first}')")
+        assert town.call("my_contacts", walker)[0]["name"] == first
     await page.locator("#contact-address").fill("202 555 0145")
     await assert_accessible(page)
 
@@ -182,11 +196,12 @@ async def test_a_contact_connects_an_account_and_withdraws(town: Town, page: Pag
     await page.get_by_role("button", name="I agree").click()
     await page.get_by_role("link", name="Also get alerts as notifications").click()
     await sign_up(town, page)
-    await page.get_by_role("button", name="Get alerts here").click()
+    await double_tap(page.get_by_role("button", name="Get alerts here"), until="#relying")
     await expect(page.locator("#walkers")).to_contain_text("Zoë")
     assert "#" not in page.url
     await assert_accessible(page)
-    await page.get_by_role("button", name="Withdraw: Zoë").click()
-    await page.get_by_role("dialog").get_by_role("button", name="Withdraw").click()
+    await double_tap(page.get_by_role("button", name="Withdraw: Zoë"), until=DIALOG)
+    withdraw = page.get_by_role("dialog").get_by_role("button", name="Withdraw")
+    await double_tap(withdraw, until="body:has(#relying[hidden])")
     await expect(page.locator("#relying")).to_be_hidden()
     assert town.call("my_contacts", walker)[0]["state"] == "withdrawn"

@@ -9,6 +9,9 @@ import pytest
 from playwright.async_api import Page, Route, expect
 
 from tests.contract.pages.steps import change_watch
+from tests.contract.pages.taps import (
+    double_tap,
+)
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.console import WITHOUT_WEBGL
 from tests.support.served_town import Town
@@ -144,7 +147,7 @@ async def test_the_status_shows_an_sos_and_then_the_end(town: Town, page: Page) 
     alert_id = walk.journey_id
     town.call("set_alert_settings", walk, countdown_s=0)
     town.call("raise_sos", walk, alert_id=alert_id, journey_id=walk.journey_id)
-    await page.get_by_role("button", name="Refresh").click()
+    await double_tap(page.get_by_role("button", name="Refresh"), until="text=has asked for help")
     await expect(state).to_have_text("The walker has asked for help. Please call now.")
     town.call("resolve_alert", walk, alert_id=alert_id)
     town.call("end_journey", walk, journey_id=walk.journey_id)
