@@ -33,14 +33,14 @@ select
     d.from_name,
     d.language,
     a.is_drill,
-    d.due_at as begins_at,
+    -- No text can answer a message that was never attempted, or that a provider has lost.
+    case when d.attempts > 0 and (d.claim_id is not null or d.sent_at is not null) then d.due_at end as begins_at,
     coalesce(d.sent_at, d.due_at) as asked_at,
     d.acknowledged_at as answered_at,
     d.queued_at + interval '30 days' as ends_at
 from core.alert_deliveries as d
 inner join core.alerts as a on d.alert_id = a.alert_id
--- A message that was never attempted, or that a provider has lost, has asked nothing.
-where d.attempts > 0 and (d.claim_id is not null or d.sent_at is not null) and d.kind <> 'call_cancelled'
+where d.kind <> 'call_cancelled'
 union all
 -- Messages to contacts about the end of a walk.
 select

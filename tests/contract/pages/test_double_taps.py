@@ -158,7 +158,7 @@ async def test_arriving_from_a_warning(town: Town, phone: Phone) -> None:
     await start_timer(town, phone)
     sweep(town, 21)
     await wake(phone.page)
-    await double_tap(phone.page.locator("#warning-arrived"), until="text=You arrived at")
+    await double_tap(phone.page.locator("#warning-arrived"), until="#ended")
     await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "state") == "ended")
     assert (of_watch(town, phone, "count(*)"), alerts(town, phone)) == (1, [])
 

@@ -141,6 +141,9 @@ async def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
     page = phone.page
     number = await set_out(town, phone, "screen")
     assert of_watch(town, phone, "still_after::text") == "00:05:00"
+    # A phone that has never sent a position is not silent.
+    sent = "select count(*) from core.live_positions where user_id = %s"
+    await asyncio.to_thread(eventually, lambda: town.one(sent, phone.walker.person))
     await page.get_by_role("link", name="Contacts").click()
     # Tap the page first, because browsers play no sound before a user gesture.
     await page.get_by_role("heading", level=1).click()

@@ -77,12 +77,13 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
     assert f"{url}/alert#" in alarm["text"]
     assert alarm["markup"] is None
     [button] = alarm["buttons"]
-    assert "press the button" in bot.write(42, "ok \0 coming").json()["text"]
+    assert "did not understand" in bot.write(42, "ok \0 maybe").json()["text"]
     assert "no alarm" in bot.press(43, button["callback_data"]).json()["text"]
     assert state(workers, alert_id) == "active"
     for _ in range(2):
         assert "Thank you for helping" in bot.press(42, button["callback_data"]).json()["text"]
     assert calls.events(workers.db, alert_id).count("acknowledged") == 1
+    assert "close it here" in bot.write(42, "She is safe").json()["text"]
 
     bot.blocked.add("42")
     calls.raise_sos(workers.db)
