@@ -55,6 +55,9 @@ begin
         case
             when n.is_drill then
                 n.is_waiting and not bool_or(n.is_waiting and n.sender = 'contact' and not n.is_drill) over ()
+            -- Friends leave together, and one's arrival must not hold up the other's answer to a later warning.
+            when n.kind = 'arrival'
+                and n.asked_at < max(n.asked_at) filter (where n.is_waiting and n.sender = 'walker') over () then false
             when n.is_waiting or coalesce(n.asked_at + n.lasts > p_at, true) then true
             -- The last message on a phone is still answered hours later, unless an alarm or warning is waiting.
             else n.asked_at >= greatest(

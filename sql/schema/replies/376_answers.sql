@@ -15,7 +15,7 @@ from (
     ('stand_by', 'contact', null, null), -- "Someone is helping", or our answer to "I can't".
     ('all_clear', 'contact', '30 minutes', null),
     ('no_all_clear', 'contact', '30 minutes', null),
-    ('arrival', 'contact', '5 minutes', null),
+    ('arrival', 'contact', '30 minutes', null),
     -- A former contact's answer counts for nothing, but must not be taken for one about somebody else.
     ('withdrawn', 'contact', '30 minutes', null),
     -- A person with an account need not wait to be asked. She has called for help, is or was out, or neither.

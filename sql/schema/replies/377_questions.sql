@@ -6,20 +6,23 @@ select
     d.address,
     d.channel,
     case
-        when a.ended_at is null then case
-            -- An "OK, thanks" would otherwise stop the escalation.
-            when d.kind = 'acknowledged' or d.acknowledged_at is null and exists (
-                select from core.alert_events as e
-                where e.alert_id = d.alert_id and e.event = 'declined' and e.at > d.due_at - interval '2 minutes'
-                    and e.content ->> 'contact_id' = d.contact_id::text
-            ) then 'stand_by'
-            -- If we have not understood a reply, our answer has asked for help again.
-            when d.kind = 'reminder' and not exists (
-                select from core.alert_events as e
-                where e.alert_id = d.alert_id and e.delivery_id = d.delivery_id and e.event = 'not_understood'
-            ) then 'safe'
-            else 'help'
-        end
+        when a.ended_at is null
+            then
+                case
+                    -- An "OK, thanks" would otherwise stop the escalation.
+                    when d.kind = 'acknowledged' or d.acknowledged_at is null and exists (
+                        select from core.alert_events as e
+                        where
+                            e.alert_id = d.alert_id and e.event = 'declined' and e.at > d.due_at - interval '2 minutes'
+                            and e.content ->> 'contact_id' = d.contact_id::text
+                    ) then 'stand_by'
+                    -- If we have not understood a reply, our answer has asked for help again.
+                    when d.kind = 'reminder' and not exists (
+                        select from core.alert_events as e
+                        where e.alert_id = d.alert_id and e.delivery_id = d.delivery_id and e.event = 'not_understood'
+                    ) then 'safe'
+                    else 'help'
+                end
         when a.is_drill or a.ended_by_role in ('walker', 'contact') then 'all_clear'
         else 'no_all_clear'
     end as kind,
@@ -44,56 +47,102 @@ where d.kind <> 'call_cancelled'
 union all
 -- Messages to contacts about the end of a walk.
 select
-    m.address, m.channel, case m.template when 'ended_without_code' then 'no_all_clear' else 'arrival' end, 'closed',
-    m.user_id, null, null, c.contact_id, null, null, c.from_name, m.language, false,
-    m.sent_at, m.sent_at, null, m.sent_at + interval '30 days'
+    m.address,
+    m.channel,
+    case m.template when 'ended_without_code' then 'no_all_clear' else 'arrival' end as kind,
+    'closed' as state,
+    m.user_id,
+    null as journey_id,
+    null as alert_id,
+    c.contact_id,
+    null as delivery_id,
+    null as news,
+    c.from_name,
+    m.language,
+    false as is_drill,
+    m.sent_at as begins_at,
+    m.sent_at as asked_at,
+    null as answered_at,
+    m.sent_at + interval '30 days' as ends_at
 from core.outbound_messages as m
 inner join core.contacts as c on m.user_id = c.user_id and m.address = c.address
 where m.template in ('arrived', 'last_seen_at_destination', 'walk_ended', 'ended_without_code')
 union all
 -- Warnings to a walker. A yes means "home" only if that question has left by SMS.
 select
-    u.phone, 'sms', case when s.sent_at is null then 'ok' else l.question end,
-    case when w.state in ('late', 'overdue') then 'waiting' when w.state = 'ended' then 'closed' else 'open' end,
-    u.user_id, l.journey_id, null, null, null, null, null, lower(split_part(u.language, '-', 1)), false,
-    l.made_at, coalesce(s.sent_at, l.made_at),
-    nullif(greatest(l.made_at, w.checked_in_at, case w.state when 'active' then w.state_since end), l.made_at),
-    l.expires_at
+    u.phone,
+    'sms' as channel,
+    case when s.sent_at is null then 'ok' else l.question end as kind,
+    case when w.state in ('late', 'overdue') then 'waiting' when w.state = 'ended' then 'closed' else 'open' end as state,
+    u.user_id,
+    l.journey_id,
+    null as alert_id,
+    null as contact_id,
+    null as delivery_id,
+    null as news,
+    null as from_name,
+    lower(split_part(u.language, '-', 1)),
+    false as is_drill,
+    l.made_at as begins_at,
+    coalesce(s.sent_at, l.made_at) as asked_at,
+    nullif(greatest(l.made_at, w.checked_in_at, case w.state when 'active' then w.state_since end), l.made_at)
+        as answered_at,
+    l.expires_at as ends_at
 from core.check_in_links as l
 inner join core.users as u on l.user_id = u.user_id
 inner join core.watches as w on l.journey_id = w.journey_id
-cross join lateral (
-    select min(m.sent_at) as sent_at
-    from core.outbound_messages as m
-    where l.question = 'home' and m.address = u.phone and m.created_at >= l.made_at
-        and m.template in ('arrival_due', 'are_you_home')
-) as s
+cross join
+    lateral (
+        select min(m.sent_at) as sent_at
+        from core.outbound_messages as m
+        where
+            l.question = 'home' and m.address = u.phone and m.created_at >= l.made_at
+            and m.template in ('arrival_due', 'are_you_home')
+    ) as s
 where l.question is not null
 union all
 -- What a person with an account may say unasked, with a row for each recent watch. Hidden alerts do not count.
 select
-    u.phone, 'sms',
-    case when a.has_sos then 'in_sos' when a.is_open is not null or w.state is not null then 'out' else 'idle' end,
-    case when w.state <> 'ended' or w.state is null and a.is_open then 'open' else 'closed' end,
-    u.user_id, case when w.state <> 'planned' then w.journey_id end, null, null, null, null, null,
-    lower(split_part(u.language, '-', 1)), false,
-    coalesce(w.created_at, '-infinity'), coalesce(w.starts_at, '-infinity'), null, 'infinity'
+    u.phone,
+    'sms' as channel,
+    case when a.has_sos then 'in_sos' when a.is_open is not null or w.state is not null then 'out' else 'idle' end as kind,
+    case when w.state <> 'ended' or w.state is null and a.is_open then 'open' else 'closed' end as state,
+    u.user_id,
+    case when w.state <> 'planned' then w.journey_id end,
+    null as alert_id,
+    null as contact_id,
+    null as delivery_id,
+    null as news,
+    null as from_name,
+    lower(split_part(u.language, '-', 1)),
+    false as is_drill,
+    coalesce(w.created_at, '-infinity') as begins_at,
+    coalesce(w.starts_at, '-infinity') as asked_at,
+    null as answered_at,
+    'infinity' as ends_at
 from core.users as u
-cross join lateral (
-    select
-        bool_or(o.shown_ended_at is null) as is_open,
-        bool_or(o.shown_ended_at is null and o.cause = 'sos') as has_sos
-    from core.alerts as o
-    where o.user_id = u.user_id and not o.is_drill and coalesce(o.shown_ended_at > now() - interval '1 day', true)
-) as a
+cross join
+    lateral (
+        select
+            bool_or(o.shown_ended_at is null) as is_open,
+            bool_or(o.shown_ended_at is null and o.cause = 'sos') as has_sos
+        from core.alerts as o
+        where o.user_id = u.user_id and not o.is_drill and coalesce(o.shown_ended_at > now() - interval '1 day', true)
+    ) as a
 cross join lateral (
     select
         case when coalesce(r.ended_at > now() - interval '1 hour', true) then r.journey_id end as journey_id,
-        r.state, r.created_at, case when r.state <> 'planned' then r.starts_at end as starts_at
+        r.state,
+        r.created_at,
+        case when r.state <> 'planned' then r.starts_at end as starts_at
     from core.watches as r
     where r.user_id = u.user_id and coalesce(r.ended_at > now() - interval '1 day', true)
     union all
-    select null, null, null, null
+    select
+        null,
+        null,
+        null,
+        null
 ) as w;
 
 comment on view core.questions is 'Everything that a reply can answer. core.open_questions chooses among these rows.';
