@@ -87,7 +87,8 @@ class Answerer(Walker):
         def react(message):
             if "Are you home?" in message.text and not self.is_missing:
                 self.is_missing = True
-                self.text(choices, lambda _: self.evening.note("checked_in", self.name))
+                kind = "checked_in" if says == "under_way" else "wrote"
+                self.text(choices, lambda _: self.evening.note(kind, self.name))
                 self.evening.last_until(self.evening.now + 1000 + 2 * GRACE_S)
 
         self.evening.on_message.append(react)

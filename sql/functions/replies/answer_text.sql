@@ -12,7 +12,7 @@ begin
         array_agg(m.question order by m.ordinality) filter (where m.is_match) as questions,
         array_agg(m.event order by m.ordinality) filter (where m.is_match) as events,
         array_agg(m.meaning order by m.ordinality) filter (where m.is_match) as meanings,
-        count(distinct (m.sender, (m.question).user_id)) filter (where m.is_match) as people,
+        count(distinct m.sender || (m.question).user_id) filter (where m.is_match) as people,
         bool_or((m.question).state = 'waiting' or m.event = 'sos') filter (where m.is_match) as matters,
         bool_or(core.is_good_news(m.meaning)) filter (where m.is_match) as is_good_news,
         (array_agg(m.question order by m.ordinality) filter (where m.sender = 'walker'))[1] as own,

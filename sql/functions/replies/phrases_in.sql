@@ -28,7 +28,7 @@ begin
         -- OFFSET 0 forces index lookups. A join would normalise every phrase.
         select i.* from core.reply_phrases as i
         where core.reply_key(i.phrase) = regexp_replace(ltrim(w.words), '([a-z])\1', '\1', 'g')
-        offset 0
+        offset 0 -- noqa: AM09
     ) as p
     where p.meaning in ('help', 'own_help', 'harmless')
         or p.sender in ('anybody', p_sender) and core.reply_words(p.phrase) = ltrim(w.words);

@@ -18,7 +18,9 @@ begin
         splits (next_word, parts, meanings) as (
             select 1, 0, '{filler}'::text[]
             union
-            select upper(p.span), s.parts + 1, array(select distinct unnest(s.meanings || p.meaning) order by 1)
+            select
+                upper(p.span), s.parts + 1,
+                array(select distinct unnest(s.meanings || p.meaning) as kind order by kind)
             from splits as s
             inner join phrases as p on s.next_word = lower(p.span)
             -- Good news must not cut through a negation or a condition: "si elle va bien" is not "sí, elle va bien".

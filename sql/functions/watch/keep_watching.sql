@@ -2,21 +2,13 @@ create or replace function core.keep_watching(p_user_id uuid, p_is_in_doubt bool
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
-declare
-    v_watch core.watches;
 begin
-    for v_watch in
-        update core.watches as w set
-            arriving_since = null, stop_m = null,
-            -- As at the start of a round trip, positions cannot arrive until she has been away.
-            start_m = case when p_is_in_doubt then st_transform(w.last_position, st_srid(w.destination_m)) end
-        where w.user_id = p_user_id and w.state <> 'ended'
-            and (core.watch_stage(w) = 'at_door' or p_is_in_doubt and w.arriving_since is not null)
-        returning w.*
-    loop
-        perform core.check_in(p_user_id, v_watch.journey_id, clock_timestamp(), false)
-        where core.watch_stage(v_watch) = 'at_door';
-    end loop;
+    update core.watches as w set
+        arriving_since = null, stop_m = null,
+        -- As at the start of a round trip, positions cannot arrive until she has been away.
+        start_m = case when p_is_in_doubt then st_transform(w.last_position, st_srid(w.destination_m)) end
+    where w.user_id = p_user_id and w.state <> 'ended'
+        and (core.watch_stage(w) = 'at_door' or p_is_in_doubt and w.arriving_since is not null);
 end
 $$;
 

@@ -73,7 +73,9 @@ select
     u.phone,
     'sms' as channel,
     case when s.sent_at is null then 'ok' else l.question end as kind,
-    case when w.state in ('late', 'overdue') then 'waiting' when w.state = 'ended' then 'closed' else 'open' end as state,
+    case
+        when w.state in ('late', 'overdue') then 'waiting' when w.state = 'ended' then 'closed' else 'open'
+    end as state,
     u.user_id,
     l.journey_id,
     null as alert_id,
@@ -105,7 +107,9 @@ union all
 select
     u.phone,
     'sms' as channel,
-    case when a.has_sos then 'in_sos' when a.is_open is not null or w.state is not null then 'out' else 'idle' end as kind,
+    case
+        when a.has_sos then 'in_sos' when a.is_open is not null or w.state is not null then 'out' else 'idle'
+    end as kind,
     case when w.state <> 'ended' or w.state is null and a.is_open then 'open' else 'closed' end as state,
     u.user_id,
     case when w.state <> 'planned' then w.journey_id end,
