@@ -179,7 +179,8 @@ class Contact:
             if "alarm is closed" in heard.text:
                 self.evening.note("closed", about, who=self.name, alert=alert, is_over=True, by=by)
             elif f"{about} is safe, close it here" in heard.text:
-                heard = replace(heard, about=about, alert=alert)
+                page = self.server.call("api.alert_by_link", token=heard.token)
+                heard = replace(heard, about=about, alert=page.get("alert_id"))
                 self._tap(heard, "resolve_by_link", "closed", {})
             else:
                 self.evening.note("was_ignored", about, who=self.name, alert=alert)
