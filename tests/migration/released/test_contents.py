@@ -27,11 +27,13 @@ RENEWED = {
     "core.error_codes",
     "core.installed_files",
     "core.installed_objects",
+    "core.installed_replies",
     "core.message_templates",
     "core.numbering_plans",
     "core.plan_inputs",
     "core.plan_prices",
     "core.plan_quantities",
+    "core.reply_phrases",
     "core.time_zone_aliases",
     "core.user_data",
     "core.watch_transitions",
@@ -107,13 +109,19 @@ def test_a_migrated_release_equals_a_new_installation(
 
 def test_every_row_is_kept(upgrade: Upgrade, migrated: psycopg.Connection) -> None:
     assert sum(bool(stored) for _, stored in upgrade.before.values()) > 30
+    # A paused watch goes on or ends.
+    paused = {row for row in upgrade.before["core.watches"][1] if ",alert_closed," in row}
     lost = {
         table: min(missing)
         for table, (columns, stored) in upgrade.before.items()
         if table not in RENEWED | DROPPED
-        and (missing := stored - table_rows(migrated, RENAMED.get(table, table), columns))
+        and (missing := stored - paused - table_rows(migrated, RENAMED.get(table, table), columns))
     }
     assert not lost, "one lost row of each table"
+    watches = migrated.execute("select journey_id::text, state, reason from core.watches")
+    states = {journey: (state, reason) for journey, state, reason in watches}
+    for row in paused:
+        assert states[row[1:37]] in {("active", "alert_ended"), ("ended", "alert_closed")}
 
 
 @only("9f1e343.dump")  # Every moved file has also changed since the earlier releases.
