@@ -41,6 +41,9 @@ REPEATS = 14
 THREE_DAYS = [60] * 5 + [300] * 12 + [3600] * 3 + [4 * 3600] * 17
 """The seconds between two runs of the workers."""
 NOT_AN_END = ("alert", "duress", "updated", "acknowledged", "reminder")
+LAPSED_NOW = """update core.alerts set shown_ended_at = %s
+where state = 'lapsed' and shown_ended_at = ended_at"""
+"""Dates a lapse by the watches' simulated clock. A past deadline would otherwise seem ahead."""
 
 
 def states_of(town: Town, table: str) -> set[str]:
@@ -88,6 +91,7 @@ def play_to_the_end(town: Town, walkers: dict[str, Walker]) -> dict[str, list[st
     alerts = Counter(town.column("select user_id::text from core.alerts"))
     for seconds in THREE_DAYS:
         town.wait(seconds)
+        town.database.execute(LAPSED_NOW, [town.now])
     faults = {name: faults_at_the_end(town, w, alerts[w.user_id]) for name, w in walkers.items()}
     sent = len(town.sent)
     town.wait(365 * 86400)
