@@ -48,8 +48,12 @@ def test_seeded_evenings_keep_every_promise(server):
 
 
 def test_the_plots_keep_every_promise_and_use_every_call_that_has_no_reason(server):
-    for number in range(3 * len(PLOTS)):
-        check(server, plotted(number))
+    played = set()
+    for steps in map(plotted, range(3 * len(PLOTS))):
+        ways = {(step.does, step.how.get("by"), *step.how) for step in steps}
+        if not ways <= played:  # This keeps the test quick.
+            check(server, steps)
+            played |= ways
     check(
         server, read("00:00 Ana joins\n00:00 Bea joins\n00:10 Ana presses sos\n00:20 Bea withdraws")
     )

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     update core.watches as w set
-        arriving_since = null, stop_m = null,
+        arriving_since = null, stop_m = null, next_look_at = clock_timestamp(),
         -- As at the start of a round trip, positions cannot arrive until she has been away.
         start_m = case when p_is_in_doubt then st_transform(w.last_position, st_srid(w.destination_m)) end
     where w.user_id = p_user_id and w.state <> 'ended'

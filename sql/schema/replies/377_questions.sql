@@ -143,10 +143,10 @@ cross join lateral (
     where r.user_id = u.user_id and coalesce(r.ended_at > now() - interval '1 day', true)
     union all
     select
-        null,
-        null,
-        null,
-        null
+        null as journey_id,
+        null as state,
+        null as created_at,
+        null as starts_at
 ) as w;
 
 comment on view core.questions is 'Everything that a reply can answer. core.open_questions chooses among these rows.';
