@@ -128,7 +128,8 @@ def _csp_sources(page: str, tag: str) -> str:
 
 def _service_worker(files: WebFiles) -> Route:
     """Return the service worker's route. It is at the root so that its scope covers all pages."""
-    kept = [*(f"/{name}" for name in CONSOLE), files.address("look.css"), *files.of("console")]
+    shared = map(files.address, ("look.css", "taps.js"))
+    kept = [*(f"/{name}" for name in CONSOLE), *shared, *files.of("console")]
     worker = files.address("console/worker.js")
     script = f'import {{ serve }} from "{worker}";\nserve({json.dumps(kept)});\n'
 
