@@ -1,6 +1,4 @@
 -- migration: data
-alter table core.reply_phrases validate constraint reply_phrases_meaning_check;
-
 -- An operator's own "yes" was any agreement, such as "on my way". It must not come to mean "I am home".
 delete from core.reply_phrases as p
 where (p.meaning, p.sender, p.phrase) not in (select i.meaning, i.sender, i.phrase from core.installed_replies as i)
@@ -104,3 +102,5 @@ cross join lateral (
 ) as r (templates, channel, notice, request)
 where t.language = s.language and t.channel = r.channel and replace(t.template, 'drill_', '') = any(r.templates)
     and strpos(t.body, r.request) = 0;
+
+alter table core.reply_phrases validate constraint reply_phrases_meaning_check;
