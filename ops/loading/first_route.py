@@ -50,7 +50,7 @@ _HAZARDS = (
     ("unmarked_crossings", "unmarked crossings", "", "fewer unmarked crossings"),
     ("forbidden_crossings", "forbidden crossings", "", "fewer forbidden crossings"),
 )
-"""What a route avoids besides crime: the property, its heading, its unit, and the advantage."""
+"""The hazards besides crime, each with its property, heading, unit and advantage."""
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""What people write. The words are model-written, and some are no answer on purpose."""
+"""The simulated people's replies. They are model-written, and some are no answer on purpose."""
 
 YES = ("Yes", "yes!", "Yeah", "Yep, thanks", "Sí", "Oui merci", "Ja", "Sim", "हाँ")
 HOME = (

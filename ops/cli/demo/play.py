@@ -25,7 +25,7 @@ _CHOICES = {
     **dict.fromkeys(("alarm", "answered"), ("safe",)),
     **dict.fromkeys(("idle", "arrived", "safe", "failed"), ("start",)),
 }
-"""What the visitor may choose at each stage. The other stages pass by themselves."""
+"""The visitor's choices at each stage. The other stages pass by themselves."""
 _TICK_S = 0.5
 _LAST_PLACES = 12
 """This close to her door she only arrives, because being late there raises no alarm."""

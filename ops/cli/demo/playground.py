@@ -35,7 +35,7 @@ _FILES = f"/files/{int(time.time())}"
 _PRIVATE = {"cache-control": "no-store", "x-content-type-options": "nosniff"}
 _POLICY = "default-src 'self'; img-src 'self' data: blob:; base-uri 'none'; frame-ancestors 'none'"
 _RELAYED = ("/alert", "/rpc/{name}", "/tiles", "/tiles/{rest:path}", "/web/{rest:path}")
-"""What the map and the friend's page need. The API lets no other origin read or frame them."""
+"""The map and the friend's page need these paths, which no other origin may read or frame."""
 _RELAYED_HEADERS = ("authorization", "cache-control", "content-type", "x-consistency-token")
 
 

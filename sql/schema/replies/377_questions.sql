@@ -103,7 +103,7 @@ cross join
     ) as s
 where l.question is not null
 union all
--- What a person with an account may say unasked, with a row for each recent watch. Hidden alerts do not count.
+-- A person with an account may write unasked, and has a row for each recent watch. Hidden alerts do not count.
 select
     u.phone,
     'sms' as channel,

@@ -264,7 +264,7 @@ async def test_a_second_tap_that_lands_on_the_next_page(phone: Phone) -> None:
     box = await phone.button("See who has access").bounding_box()
     x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
     await page.mouse.click(x, y)
-    # What lies under the finger depends on her lists, so put a button there.
+    # The control under the finger depends on her lists, so put a button there.
     await phone.button("Remove everything…").evaluate(
         """(button, y) => {
           button.style.translate = `0 ${y - 10 - button.getBoundingClientRect().top}px`;
