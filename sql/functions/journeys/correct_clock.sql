@@ -26,7 +26,10 @@ begin
     -- then gets the same timestamps and is recognised as a duplicate, and the intervals between points are preserved.
     ahead_by := case
         when ahead_at = p_journey.clock_ahead_at
-            or ahead_at - p_journey.clock_ahead_by between p_now - core.clock_tolerance() and p_now + core.clock_tolerance()
+            or core.continues_track(p_journey, v_since - p_journey.clock_ahead_by, ahead_at - p_journey.clock_ahead_by, p_now)
+            then p_journey.clock_ahead_by
+        when coalesce(ahead_at <= p_now + core.clock_tolerance(), true) then '0'
+        when ahead_at - p_journey.clock_ahead_by between p_now - core.clock_tolerance() and p_now + core.clock_tolerance()
             -- A batch that continues the previous one was only delayed. Moving each such batch to now would interleave them.
             or v_since - p_journey.clock_ahead_at between '0' and '1 minute' and ahead_at - p_journey.clock_ahead_by <= p_now
             then p_journey.clock_ahead_by
@@ -42,5 +45,5 @@ end
 $$;
 
 comment on function core.correct_clock(core.journeys, json, timestamptz) is
-'Corrects a batch of points from a phone whose clock is fast, by moving future timestamps back to the batch''s arrival time. The batch must be parseable. Returns the corrected batch, the size of the correction, and the newest timestamp as it was sent. Without the correction, a position from the future would count as the newest and hide all later positions until that time arrived.';
+'Corrects a batch of points from a phone whose clock is fast, by moving future timestamps back to the batch''s arrival time. The batch must be parseable. Returns the corrected batch, the size of the correction, which may be zero, and the newest timestamp as it was sent. Without the correction, a position from the future would count as the newest and hide all later positions until that time arrived.';
 grant execute on function core.correct_clock(core.journeys, json, timestamptz) to saferoute_api;

@@ -36,12 +36,15 @@ begin
     returning j.* into v_journey;
     v_needs_code := core.end_watch(v_journey, p_has_arrived, v_code, clock_timestamp());
     -- "I am home" answers the alarm of her watch, or of an earlier one. A call for help needs an answer of its own.
-    if p_has_arrived and v_code <> 'wrong' and not exists (
+    if v_code <> 'wrong' and not exists (
         select from core.shown_open_alerts as a where a.user_id = p_user_id and a.cause = 'sos' and not a.is_drill
     ) then
         select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved')) into v_ended_alerts
         from core.shown_open_alerts as a
         where a.user_id = p_user_id and not a.is_drill and (
+            -- Any end answers an alarm that had nobody to go to, or it would wake a contact who accepts hours later.
+            p_has_arrived or a.state = 'active' and not exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id)
+        ) and (
             select bool_and(w.ended_at is not null) and (max(w.ended_at) >= now() or a.raised_at < v_journey.started_at)
             from core.watches as w
             where w.user_id = p_user_id and w.alert_id is not null and (core.alert_of_watch(w)).alert_id = a.alert_id

@@ -36,7 +36,9 @@ begin
             from core.store_points(p_user_id, p_journey_id, v_storable, v_since, v_until, v_near) as s;
             -- If the phone's clock turns out to be fast, raise an error to roll back the insert, and retry with
             -- corrected times. Checking before the insert would parse every batch twice.
-            if v_ahead_by is null and v_newest[cardinality(v_newest)].recorded_at > p_now + core.clock_tolerance() then
+            if v_ahead_by is null and (
+                v_newest[cardinality(v_newest)].recorded_at > p_now + core.clock_tolerance() or v_journey.clock_ahead_by is not null
+            ) then
                 raise exception 'The positions have times in the future. Retrying with a correction for the clock of the phone.';
             end if;
             exit;
@@ -60,7 +62,7 @@ begin
             end;
         end;
     end loop;
-    if v_ahead_by is not null then
+    if v_ahead_by > '0' then
         update core.journeys as j set clock_ahead_by = v_ahead_by, clock_ahead_at = v_ahead_at where j.journey_id = p_journey_id;
     end if;
     perform core.add_alert_positions(p_user_id, v_readable);

@@ -23,7 +23,7 @@ begin
             offset 0
         ) as j
         left join lateral (select i.* from core.live_positions as i where i.journey_id = c.journey_id offset 0) as l on true
-        where j.user_id = c.user_id and j.erasing_since is null
+        where j.user_id = c.user_id and j.erasing_since is null and j.clock_ahead_by is null
             -- Leave the positions of a walker with an open alert to core.record_points, which adds them to the alert.
             and not exists (select from core.alerts as a where a.user_id = c.user_id and a.ended_at is null offset 0)
     ),

@@ -9,10 +9,16 @@ declare
     v_next record := core.next_concern(p_watch);
     v_concern text := case when v_next.due_at <= p_now then v_next.cause end;
     v_known_at constant timestamptz := greatest(p_watch.starts_at, p_watch.checked_in_at, p_watch.heard_at);
+    v_is_warning_due constant boolean := v_concern is not null
+        and (v_stage = 'active' or v_stage in ('late', 'overdue') and p_now >= p_watch.state_since + p_watch.grace);
     v_event text;
     v_applied record;
 begin
     watch := p_watch;
+    if v_is_warning_due and (watch.last_leg is not null or watch.checkpoints_m is not null) then
+        watch := core.with_late_points(watch, p_now);
+        v_concern := (core.next_concern(watch)).cause;
+    end if;
     if v_concern = 'silence' then
         -- Her phone may be sending to a walk that she has started since.
         watch.heard_elsewhere_at := (select max(l.recorded_at) from core.twin_watches(watch) as t inner join core.live_positions as l using (journey_id));
