@@ -108,15 +108,23 @@ class Caller(Answerer):
 
     def corrects_contact(self):
         """Give a contact another address without her code, and call again once Dad accepts."""
-        address, contact = "dad@mail.example", self.rpc("my_contacts")[0]
+        contact = self.rpc("my_contacts")[0]
+        self._invite_dad("update_contact", contact_id=contact["contact_id"])
+        self.evening.note("withdrew", self.name, who=contact["name"])
+        self.presses_sos()
+
+    def adds_contact(self):
+        given = {"contact_id": self.evening.new_id(), "name": "Dad", "from_name": self.name}
+        self._invite_dad("add_contact", **given)
+
+    def _invite_dad(self, function, **given):
+        address = "dad@mail.example"
         self.evening.owners[address] = "Dad"
-        given = {"contact_id": contact["contact_id"], "channel": "email", "address": address}
-        self.rpc("update_contact", **given)
+        self.rpc(function, channel="email", address=address, **given)
         [token] = self.server.run("select tests.sent_token(%s)", address)
         self.server.call("api.accept_contact", token=token)
-        self.evening.note("withdrew", self.name, who=contact["name"])
         self.evening.note("accepted", self.name, who="Dad")
-        self.presses_sos()
+        self.evening.send(lambda: None)
 
     def writes(self, **network):
         """Send an SMS that has bad news, but no cry for help."""
@@ -138,6 +146,18 @@ class Caller(Answerer):
                 status = self.rpc("alert_status", by, alert_id=shown["alert_id"])
                 function = "end_all_alerts" if ends_all else "resolve_alert"
                 self._end(function, status, by, forced, network)
+
+    def enters_code_on_page(self, **network):
+        """End her watch's alarm on the page of its link, which says when it was loaded."""
+        if not (self.code and (asked := self.read(self.name, {"own_alarm_raised"}))):
+            return
+        made, page = self.evening.now, self.server.call("api.warning_by_link", token=asked.token)
+
+        def arrive():
+            self._by_link(asked, "home", code=self.code, as_of=page["as_of"])
+            self.evening.note("ended", self.name, made=made, has_count=True)
+
+        self.evening.send(arrive, **network)
 
     def _end(self, function, shown, device, forced, network):
         if self.is_missing:

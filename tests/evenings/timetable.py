@@ -190,8 +190,10 @@ def one_story(r: Record, her: str) -> Findings:
         if act.kind in ("closed", "was_ignored"):
             yield act.is_over, "a contact could not end the alarm", act.at
     acts = r.of(her, *_ACTS)
-    if [f.kind for f in acts] in (["pressed"], ["pressed", "helped"]):
-        # The tiers of her SOS have two calls in these minutes. An alarm of her watch adds none.
+    kinds = [f.kind for f in acts]
+    only_presses = set(kinds) == {"pressed"} and not r.of(her, "set_out")
+    if only_presses or kinds in (["pressed"], ["pressed", "helped"]):
+        # Her SOS has two calls in these minutes. Further presses and her watch add none.
         calls = [
             m.to
             for m in r.sent(her, ALARMS, None, acts[0].at, acts[0].at + 590)
