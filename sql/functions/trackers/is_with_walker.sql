@@ -10,6 +10,7 @@ declare
     v_walk core.journeys;
     v_known record;
     v_left_at geometry;
+    v_left_since timestamptz;
     v_building geometry;
     v_has_followed boolean;
     v_has_slow_source boolean := false;
@@ -34,7 +35,7 @@ begin
     where core.is_place(st_x(k.geom), st_y(k.geom))
     order by k.received_at desc
     limit 1;
-    select l.geom into v_left_at from core.left_trackers as l where l.tracker_id = p_tracker.tracker_id and l.noted_at >= v_known.since;
+    select l.geom, l.noted_at into v_left_at, v_left_since from core.left_trackers as l where l.tracker_id = p_tracker.tracker_id and l.noted_at >= v_known.since;
     v_has_followed := (p_tracker.last_heard_at >= v_known.since and p_tracker.last_result <> 'elsewhere'
         and (p_journey_id is null or p_tracker.last_result = 'walk')) is true;
     -- Nothing contradicts a tracker that is itself the newest source.
@@ -74,7 +75,9 @@ begin
             ))
         ) is true;
         v_is_with_her := not v_is_usual_place and (
-            v_is_near or coalesce(core.metres_apart(v_point.geom, v_left_at) > v_point.reach_m, true)
+            -- Only a newer position shows that she is back. An older one may be the tracker's own.
+            v_is_near and coalesce(v_known.at > v_left_since, true)
+            or coalesce(core.metres_apart(v_point.geom, v_left_at) > v_point.reach_m, true)
             and not core.is_leap(v_known.geom, v_known.at, v_point.geom, v_point.recorded_at, case when v_left_at is null then 15 else 70 end)
         );
         exit when v_is_with_her;
