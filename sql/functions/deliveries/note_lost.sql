@@ -33,10 +33,10 @@ begin
         from core.delivery_policies as p
         where p.channel = p_delivery.channel;
     elsif (p_retry_after_s is not null or v_others <> '{}') and not p_is_blocked then
-        -- Each of these attempts is paid for, so they become rare. An outage or a backlog before them does not count.
+        -- Each of these attempts is paid for, so they become rare. A backlog or a late report does not count.
         select greatest(
             make_interval(secs => p_retry_after_s),
-            least(coalesce(clock_timestamp() - min(e.at), '0') / 4, '30 minutes')
+            least(coalesce(max(e.at) - min(e.at), '0') / 4, '30 minutes')
         ) into v_wait
         from core.alert_events as e
         where e.alert_id = p_delivery.alert_id and e.delivery_id = p_delivery.delivery_id and e.event = 'sent';
