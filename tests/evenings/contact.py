@@ -176,7 +176,9 @@ class Contact:
 
         def answered(heard):
             alert = self.record.sent(about, ALARMS)[-1].alert
-            if "alarm is closed" in heard.text:
+            # During her own silent alert she gets no answer, and looks at the page instead.
+            page = {} if heard.text else self.server.call("api.alert_by_link", token=message.token)
+            if "alarm is closed" in heard.text or page.get("ended_at"):
                 self.evening.note("closed", about, who=self.name, alert=alert, is_over=True, by=by)
             elif f"{about} is safe, close it here" in heard.text:
                 page = self.server.call("api.alert_by_link", token=heard.token)
