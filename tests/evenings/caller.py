@@ -115,7 +115,7 @@ class Caller(Answerer):
 
     def adds_contact(self):
         given = {"contact_id": self.evening.new_id(), "name": "Dad", "from_name": self.name}
-        self._invite_dad("add_contact", **given)
+        self._invite_dad("add_contact", code=self.code, **given)
 
     def _invite_dad(self, function, **given):
         address = "dad@mail.example"
