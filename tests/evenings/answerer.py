@@ -134,7 +134,9 @@ class Answerer(Walker):
                 self.evening.note("said_home", self.name, made=made, by=by)
 
         def follow_link(heard):
-            if not self.code:
+            if heard.template == "reply_which" and heard.offers("HOME"):
+                self.text("HOME", follow_link)  # "Home safe" could have meant her friend.
+            elif not self.code:
                 answered({})
             elif heard.token:
                 self._by_link(heard, "home", code=self.code)
