@@ -72,8 +72,9 @@ def calls_are_told(r: Record, her: str) -> Findings:
             yield r.sent(her, _DURESS, who, until=forced.at + 5), "duress was not told", forced.at
     for text in r.of(her, "wrote"):
         told = r.sent(her, ALARMS, until=text.at)
-        if told and r.ended_at(her, told[-1].alert) > text.at + 65 and not r.of(her, "looked")[2:]:
-            yield r.sent(her, ALARMS, None, text.at, text.at + 65), "her text was not told", text.at
+        if told and r.ended_at(her, told[-1].alert) > text.at + 65:
+            news = r.sent(her, ALARMS) + r.of(her, "looked")
+            yield any(0 <= n.at - text.at <= 65 for n in news), "her text was not told", text.at
             if text.words and (page := r.pages.get(told[-1].alert, {})).get("messages"):
                 yield text.words in str(page["messages"]), "her words were lost", text.at
     yield from _help_is_followed_up(r, her)
