@@ -298,8 +298,10 @@ def one_story(r: Record, her: str) -> Findings:
 def _has_news(r: Record, her: str, alert: str, closed_at: float) -> bool:
     """Return whether anything justifies another alarm of her watch, after this one was closed."""
     began = min(m.at for m in r.sent(her, ALARMS) if m.alert == alert)
+    deadlines = [f.due for f in r.of(her, "set_out")]
+    deadlines += [f.at + 900 for f in r.of(her, "checked_in") if f.wants_time]
     return bool(
-        any(r.after(f.due, 2 * GRACE_S) > closed_at for f in r.of(her, "set_out"))
+        any(r.after(due, 2 * GRACE_S) > closed_at for due in deadlines)
         or any(
             f.at > began - 300
             for f in r.of(her, "was_at", "jumped", "pressed", "checked_in", "ended")
