@@ -3,7 +3,7 @@
 import atexit
 import gc
 
-# The command imports over a thousand modules. By default, the collector would scan their objects
+# A command imports up to a thousand modules. By default, the collector would scan their objects
 # again and again while they load, and once more at the exit.
 gc.set_threshold(50_000)
 atexit.register(gc.freeze)

@@ -14,8 +14,6 @@ from ops.database.backups import beside
 from ops.deployment import replicas
 from ops.shared.errors import OperatorError
 
-PASSES_OPTIONS = {"ignore_unknown_options": True}
-"""The command's context settings, with which options that it does not know go to psql."""
 _SERVERS = ("primary", "standby", "analysts")
 
 

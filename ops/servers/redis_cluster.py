@@ -13,16 +13,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-
-import redis
-from redis.backoff import NoBackoff
-from redis.exceptions import RedisError, ResponseError
-from redis.retry import Retry
+from typing import TYPE_CHECKING
 
 from ops.servers import private, programs, templates
 from ops.servers.identity import Identity
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
+
+# redis-py takes as long to import as psycopg, and most commands only need the nodes' addresses.
+if TYPE_CHECKING:
+    import redis
 
 SLOTS = 16384
 OPTIONS = {
@@ -127,6 +127,8 @@ class RedisNode:
 
         Raises OperatorError if Redis rejects a setting, because it would not start with it either.
         """
+        from redis import RedisError
+
         wanted = {**OPTIONS, **self.settings, **self._own_settings()}
         try:
             with self.connect(password) as client:
@@ -137,6 +139,8 @@ class RedisNode:
         return True
 
     def _set(self, client: "redis.Redis", name: str, value: str) -> None:
+        from redis import ResponseError
+
         try:
             client.config_set(name, value)
         except ResponseError as error:
@@ -231,6 +235,8 @@ class RedisNode:
 
     def connect(self, password: str) -> "redis.Redis":
         """Return a client for this node only."""
+        import redis
+
         authority = str(self.identity.authority) if self.identity else None
         return redis.Redis(
             self.host,
@@ -247,6 +253,10 @@ class RedisNode:
 
     def state(self, password: str) -> NodeState | None:
         """Return the node's state, or None if it does not respond."""
+        from redis import RedisError
+        from redis.backoff import NoBackoff
+        from redis.retry import Retry
+
         try:
             with self.connect(password) as client:
                 # With redis-py's retries, a frozen node would hold up the caller for a minute.

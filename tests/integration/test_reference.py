@@ -1,12 +1,12 @@
 """The generated pages of the manual are up to date, and everything that they list is explained."""
 
 import psycopg
+from typer.main import get_command
 
 from common.settings import Settings
 from ops.cli.reference import commands, environment, performance
 from ops.cli.reference.command import pages
 from ops.command import app
-from tests.support.command import get_command
 
 
 def test_generated_pages_are_up_to_date(db: psycopg.Connection) -> None:
@@ -23,7 +23,7 @@ def test_every_setting_has_a_description_and_a_section_in_the_reference() -> Non
     assert "## More" not in environment.page()
 
 
-def test_every_option_has_a_help_text_and_every_command_has_a_section_in_the_reference() -> None:
+def test_every_option_has_a_help_text() -> None:
     unexplained = [
         f"{path} {each.name}"
         for path, command in commands.leaves(get_command(app))
@@ -31,7 +31,6 @@ def test_every_option_has_a_help_text_and_every_command_has_a_section_in_the_ref
         if not getattr(each, "help", None) and not getattr(each, "hidden", False)
     ]
     assert not unexplained
-    assert "## More" not in commands.page(get_command(app))
 
 
 def test_the_page_of_commands_lists_every_option() -> None:

@@ -8,24 +8,16 @@ import signal
 import subprocess
 import sys
 import tempfile
-from functools import cache
 from itertools import count
 from pathlib import Path
 
 import psycopg
 import pytest
-import typer
 
 from common.settings import settings
 from ops.command import main
 from tests.support.forked import Forked, forks
 from tests.support.postgres import quick_verifier
-
-get_command = cache(typer.main.get_command)
-"""Typer's function that builds the command tree.
-
-It is cached because loading all commands takes 60 ms.
-"""
 
 
 def saferoute(*arguments: object, **environment: str) -> subprocess.CompletedProcess[str]:
@@ -47,13 +39,7 @@ def _start(
 ) -> Forked:
     words = ["saferoute", *map(str, arguments)]
     known = {**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **environment}
-    return Forked(_main, *words, environment=known, stdout=stdout, stderr=stderr)
-
-
-def _main() -> None:
-    """Run the command with the tree that `preloaded.py` has built."""
-    typer.main.get_command = get_command
-    main()
+    return Forked(main, *words, environment=known, stdout=stdout, stderr=stderr)
 
 
 def owners_environment(db: psycopg.Connection) -> dict[str, str]:
@@ -86,7 +72,6 @@ def saferoute_here(
         contextlib.redirect_stdout(out),
         contextlib.redirect_stderr(err),
     ):
-        patch.setattr(typer.main, "get_command", get_command)
         patch.setattr(sys, "argv", words)
         patch.setattr(sys, "stdin", io.StringIO(stdin))
         for key, value in {"SAFEROUTE_ENV_FILE": os.devnull, **environment}.items():

@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from typer.main import get_command
 
 from common.settings import Settings
 from common.system.paths import REPOSITORY
 from ops.command import app
-from tests.support.command import get_command
 from tests.support.tutorials import blocks
 
 DOCS = REPOSITORY / "docs"

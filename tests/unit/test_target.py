@@ -20,7 +20,8 @@ from common import languages
 from common.security import signing_keys
 from common.settings import settings
 from common.system.paths import REPOSITORY
-from ops.command import OWN, READS, app, main
+from ops.cli.subcommands import OWN, READS
+from ops.command import app, main
 from ops.deployment import target
 from ops.deployment.checklist import operation
 from ops.deployment.ha import cluster as clusters

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from ops.cli.command_groups import by_task
+from ops.cli.command_groups import TASKS
 from ops.cli.reference.markdown import table
 
 _HEAD = """\
@@ -17,14 +17,16 @@ To choose the [platform](../how-to/run-it-on-one-machine.md#which-platform-a-com
 a command acts on, put `--on local`, `--on server`, `--on cluster`, `--on host` or `--on FILE`
 directly after `saferoute`.
 
+`saferoute --install-completion` makes your shell complete commands and options with the Tab key.
+For that, `saferoute` must be on your `PATH`.
+
 The exit code is 0 on success, 1 if a check found a problem, and 2 on an error.
 """
 
 
 def page(command: Any) -> str:
     """Return the page for the root `saferoute` command and all its subcommands."""
-    tasks = by_task(command).items()
-    return _HEAD + "".join(_task_section(command, task, names) for task, names in tasks)
+    return _HEAD + "".join(_task_section(command, task) for task in TASKS)
 
 
 def leaves(command: Any, path: str = "saferoute") -> Iterator[tuple[str, Any]]:
@@ -40,14 +42,14 @@ def leaves(command: Any, path: str = "saferoute") -> Iterator[tuple[str, Any]]:
             yield from leaves(child, f"{path} {name}")
 
 
-def _task_section(command: Any, task: str, names: list[str]) -> str:
+def _task_section(command: Any, task: str) -> str:
     rows = [
         (
             f"`{path}`",
             leaf.get_short_help_str(200),
             " ".join(_usage(each) for each in leaf.params if not getattr(each, "hidden", False)),
         )
-        for name in names
+        for name in TASKS[task]
         for path, leaf in leaves(command.commands[name], f"saferoute {name}")
     ]
     return f"\n## {task}\n\n{table(('command', 'purpose', 'arguments'), rows)}" if rows else ""

@@ -4,13 +4,14 @@ import ssl
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
-
-import httpx
 
 from ops.servers.identity import NOBODY, Identity
 from ops.shared.errors import OperatorError
+
+if TYPE_CHECKING:  # Every command imports this module, but few of them call Patroni.
+    import httpx
 
 _TIMEOUT_S = 5
 _SWITCHOVER_S = 60
@@ -66,6 +67,8 @@ class Patroni:
 
     def members(self) -> list[Member]:
         """Return all members of the cluster, or an empty list if no Patroni responds."""
+        import httpx
+
         for address in self.addresses:
             try:
                 answer = self._request("GET", address, "/cluster", _TIMEOUT_S)
@@ -97,6 +100,8 @@ class Patroni:
         return alone._send_change("POST", "/reinitialize", {"force": True}, _TIMEOUT_S)
 
     def _send_change(self, method: str, path: str, body: dict[str, Any], timeout: float) -> str:
+        import httpx
+
         said = (
             "Patroni, the failover manager, answers on no host. Check `saferoute status` on the "
             "hosts."
@@ -122,7 +127,9 @@ class Patroni:
 
     def _request(
         self, method: str, address: str, path: str, timeout: float, body: object = None
-    ) -> httpx.Response:
+    ) -> "httpx.Response":
+        import httpx
+
         known = ("patroni", self.password) if self.password else None
         scheme = "https" if self.identity else "http"
         return httpx.request(
