@@ -2,7 +2,10 @@
 
 import csv
 import gzip
+import json
+import math
 import re
+import struct
 import zipfile
 from collections import Counter
 
@@ -124,6 +127,186 @@ def test_parts_of_one_ward_are_joined_and_a_crossed_outline_is_mended(run, share
     assert "same name" in run("import", "areas", path, "--name", "Ward")
     found = shared_db.execute("select area, st_numgeometries(geom) from analytics.areas order by 1")
     assert found.fetchall() == [("1", 2), ("2", 2)]
+
+
+def square(west=-77.05, south=38.9, side=0.01):
+    return [
+        [west + x * side, south + y * side] for x, y in ((0, 0), (0, 1), (1, 1), (1, 0), (0, 0))
+    ]
+
+
+def polygon(*rings):
+    return {"type": "Polygon", "coordinates": rings}
+
+
+def geojson(shapes, **more):
+    features = [
+        {"type": "Feature", "properties": {"name": name, **more}, "geometry": shape}
+        for name, shape in shapes.items()
+    ]
+    return json.dumps({"type": "FeatureCollection", "features": features}, ensure_ascii=False)
+
+
+def tangle(points):
+    return polygon((np.random.default_rng(1).random((points, 2)) / 99 + (-77.05, 38.9)).tolist())
+
+
+def sizes(db):
+    """Return the size of each stored area, in units of `square()`."""
+    query = "select name, round(st_area(geom) * 1e6) / 100 from core.areas where st_isvalid(geom)"
+    return dict(db.execute(query).fetchall())
+
+
+def test_each_shape_is_repaired_or_named_with_its_fault(run, shared_db, tmp_path):
+    label = {"type": "Point", "coordinates": square()[0]}
+    mended = {
+        "open": (polygon(square()[:-1]), 1),
+        "high": (polygon([[*point, 12] for point in square()]), 1),
+        "labelled": ({"type": "GeometryCollection", "geometries": [label, polygon(square())]}, 1),
+        "overlap": ({"type": "MultiPolygon", "coordinates": [[square()], [square(-77.045)]]}, 1.5),
+        "island as hole": (polygon(square(), square(-77.03)), 2),
+        "hole first": (polygon(square(), square(-77.06, 38.89, 0.03)), 8),
+        "stub": (polygon(square(), square()[:2], square()[:1]), 1),
+        "text": (polygon([[str(x), str(y)] for x, y in square()]), 1),
+    }
+    faulty = {
+        "label": (label, "a point or a line"),
+        "void": (None, "missing or unreadable"),
+        "part": (
+            {"type": "MultiPolygon", "coordinates": [[square()], [[[None, 1]]]]},
+            "unreadable",
+        ),
+        "loop": (polygon(square() + square(side=1e-7) * 5000), "more than 1,000 times"),
+        "flat": (polygon(square()[:2]), "encloses nothing"),
+        "dot": (polygon(square()[:1] * 4), "encloses nothing"),
+        "nan": (polygon([*square(), [math.nan, 1]]), "no longitude and latitude"),
+        "metres": (polygon(square(4e5, 1e5)), "no longitude and latitude"),
+        "tangle": (tangle(600), "more than 1,000 times"),
+        "scribble": (tangle(6000), "more than 500 times"),
+        "w" * 201: (polygon(square()), "more than 200 characters"),
+        "": (polygon(square()), "no name"),
+    }
+    path = tmp_path / "w.geojson"
+    path.write_text(geojson({name: shape for name, (shape, _) in (mended | faulty).items()}))
+    said = run("import", "areas", path)
+    assert sizes(shared_db) == {name: size for name, (_, size) in mended.items()}
+    assert "repaired: overlap, island as hole" in said
+    for number, (name, (_, reason)) in enumerate(faulty.items(), len(mended) + 1):
+        assert re.search(f"Shape {number} .?{name[:60]}.*left out: .*{reason}", said)
+
+
+def test_namesakes_are_stored_apart(run, shared_db, tmp_path):
+    path = save(tmp_path / "w.geojson", WD24NM=["Abbey"] * 2, WD24CD=["X1", "X2"])
+    assert "apart: Abbey (X1), Abbey (X2)" in run("import", "areas", path)
+    assert sizes(shared_db).keys() == {"Abbey (X1)", "Abbey (X2)"}
+
+
+def kml(values, encoding="utf-8"):
+    points = " ".join(f"{x}, {y},0" for x, y in square()[:-1])
+    return f"""<?xml version="1.0" encoding="{encoding}"?>
+        <kml xmlns="http://www.opengis.net/kml/2.2"><Document xsi:schemaLocation="x">
+        <Folder><Placemark><Point><coordinates>-77,38</coordinates></Point></Placemark></Folder>
+        <Folder><Placemark>{values}<MultiGeometry><Polygon><outerBoundaryIs><LinearRing>
+        <coordinates>{points}</coordinates></LinearRing></outerBoundaryIs></Polygon></MultiGeometry>
+        </Placemark></Folder></Document></kml>""".encode(encoding)
+
+
+SOUTH = geojson({"Süd": polygon(square())})
+MERCATOR = pyproj.Transformer.from_crs(4326, 3857, always_xy=True)
+PUBLISHED = {
+    "named.kml": kml("<name>Süd</name>", "iso-8859-2"),
+    "zipped.kmz": kml('<ExtendedData><Data name="ward"><value>Süd</value></Data></ExtendedData>'),
+    "table.kml": kml("<description><![CDATA[<td>Ward</td> <td>S&uuml;d</td>]]></description>"),
+    "western.geojson": SOUTH.encode("cp1252"),
+    "mixed.geojson": SOUTH.encode().replace(b'"name"', b'"note": "\xe9", "name"'),
+    "untyped.geojson": SOUTH.replace('"type": "Feature",', "").encode(),
+    "wide.geojson": SOUTH.encode("utf-16"),
+    "web.geojson": geojson({"Süd": polygon(list(MERCATOR.itransform(square())))}).encode(),
+    "feature.json": json.loads(SOUTH)["features"][0],
+    "arcgis.json": {
+        "geometryType": "esriGeometryPolygon",
+        "spatialReference": {"wkid": 4326},
+        "fields": [{"name": "name", "type": "esriFieldTypeString"}],
+        "features": [{"attributes": {"name": "Süd"}, "geometry": {"rings": [square()]}}],
+    },
+    "wards.topojson": {
+        "type": "Topology",
+        "arcs": [square()],
+        "objects": {
+            "wards": {
+                "type": "GeometryCollection",
+                "geometries": [{"type": "Polygon", "arcs": [[0]], "properties": {"name": "Süd"}}],
+            }
+        },
+    },
+}
+
+
+@pytest.mark.parametrize("name", PUBLISHED)
+def test_a_ward_loads_however_it_is_published(run, shared_db, tmp_path, name):
+    path, data = tmp_path / name, PUBLISHED[name]
+    if name.endswith("kmz"):
+        with zipfile.ZipFile(path, "w") as archive:
+            archive.writestr("doc.kml", data)
+            archive.writestr("icon.png", "")
+    else:
+        path.write_bytes(data if isinstance(data, bytes) else json.dumps(data).encode())
+    assert f"layer {path.stem}" in run("import", "areas", path)
+    assert sizes(shared_db) == {"Süd": 1}
+
+
+@pytest.mark.filterwarnings("ignore:Registering non-standard")
+def test_arcs_become_lines(run, shared_db, tmp_path):
+    circle = struct.pack("<BIIBII6d", 1, 10, 1, 1, 8, 3, -77.05, 38.9, -77.03, 38.9, -77.05, 38.9)
+    path = tmp_path / "round.gpkg"
+    pyogrio.raw.write(
+        path, np.array([circle], object), [], [], crs="EPSG:4326", geometry_type="Unknown"
+    )
+    run("import", "areas", path)
+    assert sizes(shared_db) == {"round": 3.14}
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding", "must_ask"),
+    [
+        ("Арбат", "utf-8", False),
+        ("Cœur", "cp1252", False),
+        ("Арбат", "cp1251", True),
+        ("新宿区", "shift-jis", True),
+        ("Białołęka", "cp1250", True),
+    ],
+)
+def test_a_shapefile_without_its_encoding(run, shared_db, tmp_path, name, encoding, must_ask):
+    path = save(tmp_path / "w.shp", name=["x" * 20, "Dock"])
+    path.with_suffix(".cpg").unlink()
+    table = path.with_suffix(".dbf")
+    table.write_bytes(table.read_bytes().replace(b"x" * 20, name.encode(encoding).ljust(20)))
+    assert "--encoding" in run("import", "areas", path, code=2 if must_ask else 0)
+    if must_ask:
+        run("import", "areas", path, "--encoding", encoding)
+    assert sizes(shared_db).keys() == {name, "Dock"}
+
+
+def test_an_absurd_file_is_refused_in_one_line(run, shared_db, tmp_path):
+    (path := tmp_path / "wards").write_text(SOUTH)
+    run("import", "areas", path)
+    assert "not known" in run("import", "areas", path, "--encoding", "runes", code=2)
+    assert "200 characters" in run("import", "areas", path, "--layer", "w" * 201, code=2)
+    for text, limit in (
+        (geojson({"a": tangle(600)}), "1,000 times"),
+        (geojson(dict.fromkeys(range(21), tangle(200))), "20,000 times"),
+        (geojson(dict.fromkeys(range(202), polygon(square()))), "200 others"),
+        (geojson({"w" * 10_000: polygon(square())}), "200 characters"),
+        (geojson({"a": polygon(square())}, **{f"c{n}": 1 for n in range(20_000)}), "2,000 columns"),
+        (geojson({}), "no polygons"),
+        ("<kml></kml>", "no polygons"),
+        (kml("").decode()[:-20], "cut off"),
+        ('<!DOCTYPE kml [<!ENTITY a "b">]><kml>&a;</kml>', "entities"),
+    ):
+        path.write_text(text)
+        [line] = run("import", "areas", path, code=2).splitlines()
+        assert limit in line
+    assert sizes(shared_db) == {"Süd": 1}
 
 
 def test_counts_in_washington_equal_those_of_the_file(washington_db, tmp_path):

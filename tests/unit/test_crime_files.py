@@ -201,3 +201,10 @@ def test_an_unreadable_file_is_refused_with_the_reason(
         read(tmp_path, content)
     assert str(caught.value).startswith("file.csv ")
     assert "\n" not in str(caught.value)
+
+
+def test_a_table_may_have_2000_columns(tmp_path):
+    more = "".join(f",c{number}" for number in range(1995))
+    assert len(read(tmp_path, f"{HEADER}{more}\n{ROBBERY}{more}\n")[1][1]) == 2000
+    with pytest.raises(OperatorError, match="more than 2,000 columns"):
+        read(tmp_path, f"{HEADER}{more},x\n{ROBBERY}{more},x\n")

@@ -1,6 +1,7 @@
 """Read GeoJSON files, shapefiles and GeoPackages with GDAL."""
 
 import re
+import shutil
 import tempfile
 import warnings
 import zipfile
@@ -11,7 +12,7 @@ from pathlib import Path
 from typing import IO, Any, cast
 
 from ops.loading.crimes.formats import FileError, plain
-from ops.loading.crimes.tables import Row
+from ops.loading.crimes.tables import MOST_COLUMNS, TOO_WIDE, Row
 from ops.loading.crimes.text import Decoding
 from ops.shared import optional
 
@@ -22,6 +23,8 @@ GEOJSON, SHAPEFILE, GEOPACKAGE = ".geojson", ".shp", ".gpkg"
 _POSITION = ["x", "y"]
 _SHAPEFILE_PARTS = (".shx", ".dbf", ".prj", ".cpg")
 _GEOJSON = re.compile(rb'(\xef\xbb\xbf)?\s*\{.*"(FeatureCollection"|features"\s*:)', re.DOTALL)
+_JSON_KEY = re.compile(rb'"([^"]{1,200})"\s*:')
+_UNKNOWN_SYSTEM = "states a coordinate system that is not known: save it in WGS 84"
 _BATCH_ROWS = 5000
 _ENDS = 4096
 """The number of bytes at each end of a GeoJSON file that are searched for marks of paging."""
@@ -84,7 +87,9 @@ def opened(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[Pa
             "files into one folder"
         )
     with _copied(path, stream, kind, most) as copy:
-        if kind == GEOJSON and _is_one_page(copy):
+        if kind.endswith("json") and _is_too_wide(copy):
+            raise FileError(TOO_WIDE)
+        if kind.endswith("json") and _is_one_page(copy):
             raise FileError(
                 "says that it holds only a part of the portal's rows: download all of them, for "
                 "crimes with `saferoute feeds add`"
@@ -95,11 +100,20 @@ def opened(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[Pa
             raise FileError(
                 "has text that is not UTF-8: name its encoding, such as --encoding windows-1252"
             ) from error
+        except errors.CRSError as error:
+            raise FileError(_UNKNOWN_SYSTEM) from error
         except (errors.DataSourceError, errors.DataLayerError, OSError) as error:
             cause = str(error).replace(str(copy), path.name).partition(";")[0]
             raise FileError(
                 f"is cut off or damaged: {' '.join(cause.split())}. Download it again"
             ) from error
+
+
+def _is_too_wide(path: Path) -> bool:
+    """Count the keys in the first 10 MB of JSON, before GDAL makes a column of each."""
+    with path.open("rb") as file:
+        keys = set(_JSON_KEY.findall(file.read(10_000_000)))
+    return len(keys) > MOST_COLUMNS + 50  # The format has keys of its own.
 
 
 def _is_one_page(path: Path) -> bool:
@@ -122,24 +136,25 @@ def _copied(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[P
     """
     with tempfile.TemporaryDirectory(prefix="saferoute-") as folder:
         copy = Path(folder, "crimes" + kind)
-        _copy(stream, copy, most)
+        with copy.open("wb") as target:
+            copy_at_most(stream, target, most)
         for suffix, other in companions(path).items():
-            with other.open("rb") as part:
-                _copy(part, copy.with_suffix(suffix), None)
+            with other.open("rb") as part, copy.with_suffix(suffix).open("wb") as target:
+                shutil.copyfileobj(part, target)
         yield copy
 
 
-def _copy(stream: IO[bytes], target: Path, most: int | None) -> None:
-    with target.open("wb") as copy:
-        while block := stream.read(1 << 20):
-            copy.write(block)
-            if most is not None and copy.tell() > most:
-                raise FileError(
-                    "expands to a suspiciously large size: if you trust it, unpack it first"
-                )
+def copy_at_most(stream: IO[bytes], target: IO[bytes], most: int) -> None:
+    """Copy a decompressed stream. Raises FileError if it has more than `most` bytes."""
+    while block := stream.read(1 << 20):
+        target.write(block)
+        if target.tell() > most:
+            raise FileError(
+                "expands to a suspiciously large size: if you trust it, unpack it first"
+            )
 
 
-def layers_of(package: Path, shape: str) -> list[str]:
+def layers_of(package: Path | str, shape: str) -> list[str]:
     """Return the layers of a GeoPackage that may hold shapes of this kind, such as "Point"."""
     import pyogrio
 
@@ -147,29 +162,16 @@ def layers_of(package: Path, shape: str) -> list[str]:
     return [name for name, kind in found if kind and (shape in kind or kind == "Unknown")]
 
 
-def shapes(
-    path: Path, kind: str, encoding: str | None, layer: str | None, most: int
-) -> tuple[Any, dict[str, list[str]]]:
-    """Return all shapes of an `opened` file, and the text of each column for them.
-
-    They are in degrees if the file states its coordinate system. Raises FileError if there are
-    more than `most`.
-    """
-    import numpy as np
-    import shapely
-
-    found: Any = []
-    with _batches(path, kind, encoding, layer) as (names, to_degrees, batches):
-        columns: dict[str, list[str]] = {name: [] for name in names}
-        for drawn, values in batches:
-            found += list(drawn)
-            if len(found) > most:
-                raise FileError(f"has more than {most:,} shapes: import a part of them")
-            for name, column in zip(names, values, strict=True):
-                columns[name] += map(_text, column)
-    if to_degrees:
-        found = shapely.transform(found, lambda xy: np.column_stack(to_degrees.transform(*xy.T)))
-    return shapely.force_2d(found), columns
+def transformer_to_degrees(system: str | None) -> Any:
+    """Return a transformer to EPSG:4326, or None if the file states no system on the earth."""
+    with optional.imports():
+        import pyproj
+    try:
+        if not system or pyproj.CRS(system).is_engineering:
+            return None
+        return pyproj.Transformer.from_crs(system, 4326, always_xy=True)
+    except pyproj.exceptions.ProjError as error:
+        raise FileError(_UNKNOWN_SYSTEM) from error
 
 
 @contextmanager
@@ -178,7 +180,6 @@ def _batches(
 ) -> Iterator[tuple[list[str], Any, Iterator[tuple[Any, list[list[Any]]]]]]:
     """Yield the columns' names, a transformer to degrees or None, and the shapes with values."""
     import pyogrio
-    import pyproj
     import shapely
 
     options: dict[str, Any] = {"datetime_as_string": True, "batch_size": _BATCH_ROWS}
@@ -195,9 +196,6 @@ def _batches(
     ):
         geometry = about["geometry_name"] or "wkb_geometry"
         names = [name for name in batches.schema.names if name != geometry]
-        to_degrees = None
-        if about["crs"] and not pyproj.CRS(about["crs"]).is_engineering:
-            to_degrees = pyproj.Transformer.from_crs(about["crs"], 4326, always_xy=True)
         read = (
             (
                 shapely.from_wkb(batch[geometry].to_pylist(), on_invalid="ignore"),
@@ -205,7 +203,7 @@ def _batches(
             )
             for batch in batches
         )
-        yield names, to_degrees, read
+        yield names, transformer_to_degrees(about["crs"]), read
 
 
 def _points(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
@@ -232,10 +230,10 @@ def _points(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
                 x, y = (values.round(9) for values in to_degrees.transform(x, y))
             for values in zip(x.tolist(), y.tolist(), *columns, strict=True):
                 number += 1
-                yield number, [_text(value) for value in values]
+                yield number, [as_text(value) for value in values]
 
 
-def _text(value: object) -> str:
+def as_text(value: object) -> str:
     if isinstance(value, float):
         number = Decimal(repr(value))
         if not number.is_finite():

@@ -23,14 +23,19 @@ _NOT_CRIMES = re.compile(r"\d{4}-\d\d-.+-(outcomes|stop-and-search)\.csv", re.IG
 _METHODS = {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA}
 _ENCRYPTED = 1
 
+Suffixes = Sequence[re.Pattern[str]]
+"""Patterns of file names. In a folder or archive, the first one that matches any file is used."""
 
-def find(paths: Sequence[Path]) -> tuple[list[Source], list[str]]:
+
+def find(
+    paths: Sequence[Path], suffixes: Suffixes = (_TABLES, _TEXTS)
+) -> tuple[list[Source], list[str]]:
     """Return the files to import, and the names of those that are skipped.
 
     Files keep the order given, and are sorted by name within a folder or archive. Raises FileError
     if a path contains no crime file.
     """
-    found = list(dict.fromkeys(file for path in paths for file in _files_of(path)))
+    found = list(dict.fromkeys(file for path in paths for file in _files_of(path, suffixes)))
     if len(found) == 1:
         return found, []
     crimes = [file for file in found if not _NOT_CRIMES.fullmatch(file.name)]
@@ -40,15 +45,15 @@ def find(paths: Sequence[Path]) -> tuple[list[Source], list[str]]:
     return crimes, left_out
 
 
-def _files_of(path: Path) -> Iterator[Source]:
+def _files_of(path: Path, suffixes: Suffixes) -> Iterator[Source]:
     if path.is_dir():
         inside = {str(file.relative_to(path)): file for file in path.rglob("*") if file.is_file()}
-        for name in _crime_file_names(inside, path.name):
-            yield from _files_of(inside[name])
+        for name in _crime_file_names(inside, path.name, suffixes):
+            yield from _files_of(inside[name], suffixes)
     elif _is_archive(path):
         archive = zipfile.ZipFile(path)
         names = [member.filename for member in archive.infolist() if not member.is_dir()]
-        for name in _crime_file_names(names, path.name):
+        for name in _crime_file_names(names, path.name, suffixes):
             member = zipfile.Path(archive, name)
             for part in (member, *companions(member).values()):
                 _refuse_unreadable(archive.getinfo(cast("zipfile.Path", part).at), path.name)
@@ -67,14 +72,14 @@ def _is_archive(path: Path) -> bool:
         raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
 
 
-def _crime_file_names(names: Iterable[str], holder: str) -> list[str]:
+def _crime_file_names(names: Iterable[str], holder: str, suffixes: Suffixes) -> list[str]:
     """Return the file names that may be crime files, sorted so that "2" comes before "10".
 
     Hidden files are skipped. If there is only one file, it is returned whatever its suffix. Raises
     FileError if there is no candidate.
     """
     seen = [name for name in names if not re.search(r"(^|[/\\])(\.|__MACOSX)", name)]
-    for kind in (_TABLES, _TEXTS):
+    for kind in suffixes:
         if tables := list(filter(kind.search, seen)):
             return sorted(tables, key=_natural_sort_key)
     if len(seen) == 1:

@@ -12,6 +12,8 @@ Row = tuple[int, list[str]]
 
 LOOKED_AT = 100
 """The number of leading rows that are used to find the header and the table's width."""
+MOST_COLUMNS = 2000
+TOO_WIDE = f"has more than {MOST_COLUMNS:,} columns: save it with only those that are needed"
 _SAMPLE, _SAMPLED_FROM = 300, 100_000
 _VALUE = re.compile(r"\s*-?\d[\d.,:/ -]*")
 """Matches a number, date or time. A row that contains one is not a header."""
@@ -21,6 +23,8 @@ _WORD = re.compile(r"\w+")
 def find_header(rows: Sequence[Row], formats: Sequence[Format]) -> int | None:
     """Return the index of the first row that matches the header of one of `formats`, or None."""
     for place, (_, fields) in enumerate(rows):
+        if sum(map(bool, fields)) > MOST_COLUMNS:
+            continue
         if len(fields) > 1 and any(not one.missing(fields) for one in formats):
             return place
     return None
@@ -120,6 +124,8 @@ def _no_header(top: Sequence[Row], rest: Iterator[Row], formats: Sequence[Format
     filled = [sum(map(bool, map(str.strip, fields))) for _, fields in top]
     if not any(filled):
         return FileError("is empty")
+    if max(sum(map(bool, fields)) for _, fields in top) > MOST_COLUMNS:
+        return FileError(TOO_WIDE)
     place = next(place for place, count in enumerate(filled) if 2 * count > max(filled))
     line, fields = top[place]
     if max(filled) == 1:

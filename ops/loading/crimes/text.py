@@ -141,7 +141,7 @@ def _as_windows_1252(line: str, number: int, decoding: Decoding) -> str:
     if first is None:
         return line
     as_bytes = partial(str.encode, errors="surrogateescape")
-    decoded = _UNDECODED.sub(lambda run: as_bytes(run[0]).decode("cp1252", "replace"), line)
+    decoded = with_windows_1252(line)
     starts = (len(as_bytes(line[: run.start()])) for run in islice(_UNDECODED.finditer(line), 50))
     whole = as_bytes(line)
     if any(_OTHER_LETTERS.match(whole, start) for start in starts) or _SIGN_IN_WORD.search(decoded):
@@ -153,6 +153,19 @@ def _as_windows_1252(line: str, number: int, decoding: Decoding) -> str:
             "If that is misspelt, import it again with --encoding"
         )
     return decoded
+
+
+def with_windows_1252(text: str) -> str:
+    """Decode as Windows-1252 the bytes that `surrogateescape` has left in the text."""
+    return _UNDECODED.sub(
+        lambda run: run[0].encode(errors="surrogateescape").decode("cp1252", "replace"), text
+    )
+
+
+def is_garbled(text: str) -> bool:
+    """Return whether the text was plainly decoded as Windows-1252 by mistake."""
+    as_written = text.encode("cp1252", "replace")
+    return bool(_OTHER_LETTERS.search(as_written) or _SIGN_IN_WORD.search(text))
 
 
 def _separator(sample: list[str], formats: Sequence[Format]) -> str | None:

@@ -1,0 +1,178 @@
+"""Load wards, districts and other areas for analysts: `saferoute import areas`."""
+
+from collections import Counter
+from pathlib import Path
+from typing import Annotated, Any
+
+import psycopg
+from typer import Argument, Option, echo
+
+from ops.loading.areas import guessing, naming, outlines, reading
+from ops.loading.areas.columns import Column, clean
+from ops.loading.crimes import text as crime_text
+from ops.loading.crimes.formats import FileError
+from ops.shared import upkeep
+from ops.shared.console import DryRun, print_summary, printable
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
+
+_LISTED = 20
+_NO_SYSTEM = (
+    "has coordinates that are not degrees, and does not state their system: put its .prj file "
+    "beside it, or save it in WGS 84"
+)
+
+
+def import_areas(
+    file: Annotated[
+        Path,
+        Argument(exists=True, metavar="FILE", help=f"{reading.KINDS}, also in a ZIP archive."),
+    ],
+    layer: Annotated[
+        str | None,
+        Option(
+            help="What analysts call this set of areas. If the file has several, it also chooses "
+            "one. The default is the name of the file, or of its layer in a GeoPackage."
+        ),
+    ] = None,
+    name: Annotated[
+        str | None, Option(help="The column that names each area. It is guessed by default.")
+    ] = None,
+    encoding: Annotated[
+        str | None, Option(help="The file's encoding, such as windows-1250.")
+    ] = None,
+    dry_run: DryRun = False,
+) -> None:
+    """Load wards or districts, so that analysts can count crimes in them.
+
+    The areas belong to the city in which they lie. They replace that city's layer of the same name.
+    """
+    if layer is not None and not layer.strip():
+        raise OperatorError("--layer is empty: leave it out, or name the set of areas")
+    layer = layer and layer.strip()
+    try:
+        "".encode(encoding or "utf-8")
+    except LookupError:
+        raise OperatorError(f"--encoding {encoding} is not known: try windows-1250") from None
+    source = reading.find(file, layer)
+    try:
+        with bar("Reading the shapes"):
+            found = reading.read(source, layer, encoding)
+        _load(found, layer or found.name or reading.stem(source), name, dry_run)
+    except FileError as error:
+        raise FileError(printable(f"{source.name} {error}")) from None
+
+
+def _load(found: reading.Layer, layer: str, heading: str | None, dry_run: bool) -> None:
+    if len(layer := printable(layer)) > naming.LONGEST_NAME:
+        raise FileError(f"needs a --layer of at most {naming.LONGEST_NAME} characters")
+    # Files from web maps are often in Web Mercator. If that guess is wrong, they miss the city.
+    is_mercator = outlines.are_projected(found.shapes)
+    shapes = reading.in_degrees(found.shapes, "EPSG:3857") if is_mercator else found.shapes
+    with bar("Checking the outlines"):
+        drawn = outlines.repair(shapes)
+    if not drawn.polygons:
+        raise _nothing_left(found, drawn.left_out)
+    columns = [
+        Column(each, {row: texts[row] for row in drawn.polygons})
+        for each, texts in found.columns.items()
+    ]
+    if heading is None:
+        column = guessing.guess_column(columns, len(drawn.polygons))
+    else:
+        column = guessing.given_column(columns, heading)
+    if column:
+        names = naming.name_areas(column, columns)
+    else:
+        names = naming.Names(dict.fromkeys(drawn.polygons, layer))
+    left_out = drawn.left_out | names.left_out
+    if not names.by_row:
+        raise _nothing_left(found, left_out)
+    notes = _check_spelling(names) if found.is_encoding_guessed else []
+    if is_mercator:
+        notes.append("The coordinates are not degrees, and were read as Web Mercator.")
+    try:
+        with bar("Storing the areas"):
+            stored = _store(layer, names, drawn, dry_run)
+    except psycopg.errors.InvalidParameterValue as error:
+        if is_mercator:
+            raise FileError(_NO_SYSTEM) from error
+        raise OperatorError(error.diag.message_primary or str(error)) from error
+    no_polygons = list(left_out.values()).count(outlines.NO_POLYGON)
+    figures = {
+        "areas": stored["areas"],
+        "joined to an area of the same name": len(names.by_row) - stored["areas"],
+        "areas replaced": stored["replaced"],
+        "beyond the streets, kept": stored["outside"],
+        "left out, as they are no polygons": no_polygons,
+        "left out for other reasons": len(left_out) - no_polygons,
+    }
+    rolled_back = " (dry run: rolled back)" if dry_run else ""
+    print_summary(f"{stored['city']}, layer {layer}{rolled_back}", figures, None)
+    if column:
+        examples = ", ".join(list(dict.fromkeys(names.by_row.values()))[:3])
+        notes.append(
+            f"The names are in {column.heading}: {examples}. --name chooses another column."
+        )
+    if stored["overlap"] > 0.01:
+        notes.append(
+            f"The areas overlap by {stored['overlap']:.0%}, so their counts do not add up."
+        )
+    for note in (*notes, *_changes(names, drawn), *_omissions(found, left_out, column)):
+        echo(printable(note))
+
+
+def _store(
+    layer: str, names: naming.Names, drawn: outlines.Outlines, dry_run: bool
+) -> dict[str, Any]:
+    store = "select * from core.store_areas(%s, %s, %s::text[]::geometry[])"
+    shapes = [f"SRID=4326;{drawn.polygons[row].wkb_hex}" for row in names.by_row]
+    with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
+        return upkeep.rows(connection, store, [layer, list(names.by_row.values()), shapes])[0]
+
+
+def _check_spelling(names: naming.Names) -> list[str]:
+    """Return a note on names in a guessed encoding. Raises FileError if one is plainly garbled."""
+    samples = [name for name in names.by_row.values() if not name.isascii()]
+    if garbled := next(filter(crime_text.is_garbled, samples), None):
+        raise FileError(
+            f"has the garbled name {garbled}: name its encoding, such as --encoding windows-1250 "
+            "or shift-jis"
+        )
+    return [
+        f"The file does not state its encoding. If {name} is misspelt, add --encoding."
+        for name in samples[:1]
+    ]
+
+
+def _changes(names: naming.Names, drawn: outlines.Outlines) -> list[str]:
+    """Name the areas that are stored differently from how the file has them."""
+    parts = Counter(names.by_row.values())
+    changes = {
+        "Namesakes kept apart": names.namesakes,
+        "Joined from several shapes": [name for name, count in parts.items() if count > 1],
+        "Named by their codes, as they have no name": names.from_codes,
+        "Outlines repaired": [names.by_row[row] for row in drawn.repaired if row in names.by_row],
+    }
+    return [
+        f"{change}: {', '.join(areas[:_LISTED])}"
+        + (f" and {len(areas) - _LISTED:,} more." if len(areas) > _LISTED else ".")
+        for change, areas in changes.items()
+        if areas
+    ]
+
+
+def _omissions(found: reading.Layer, left_out: dict[int, str], column: Column | None) -> list[str]:
+    """Describe each shape that is left out, by its number in the file and its name."""
+    lines = []
+    for row, reason in sorted(left_out.items()):
+        name = clean(found.columns[column.heading][row])[:60] if column else ""
+        lines.append(f"Shape {row + 1}{f' ({name})' if name else ''} is left out: {reason}.")
+    return lines
+
+
+def _nothing_left(found: reading.Layer, left_out: dict[int, str]) -> FileError:
+    faults = {row: reason for row, reason in left_out.items() if reason != outlines.NO_POLYGON}
+    if not faults:
+        return FileError(reading.NO_POLYGONS)
+    return FileError(f"has no usable area. {' '.join(_omissions(found, faults, None)[:3])}")

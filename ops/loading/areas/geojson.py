@@ -1,0 +1,39 @@
+"""Correct the slips in GeoJSON for which GDAL would drop a feature in silence, or refuse all."""
+
+import json
+from typing import Any
+
+_RING_DEPTHS = {"polygon": 1, "multipolygon": 2}
+
+
+def corrected(text: str) -> str:
+    """Return the corrected GeoJSON. Invalid JSON is left to GDAL, which tolerates some."""
+    try:
+        document = json.loads(text, object_hook=_correct, strict=False)
+        return json.dumps(document, default=lambda ring: ring.tolist())
+    except (ValueError, RecursionError):
+        return text
+
+
+def _correct(member: dict[str, Any]) -> dict[str, Any] | None:
+    if isinstance(member.get("features"), list):
+        for feature in member["features"]:
+            if isinstance(feature, dict):
+                feature["type"] = "Feature"
+    depth = _RING_DEPTHS.get(str(member.get("type")).lower())
+    if depth and isinstance(member.get("coordinates"), list):
+        try:
+            member["coordinates"] = _rings(member["coordinates"], depth)
+        except (ValueError, TypeError, LookupError, OverflowError):
+            return None  # The summary then names the shape. GDAL would drop only the faulty part.
+    return member
+
+
+def _rings(coordinates: list[Any], depth: int) -> Any:
+    """Convert each ring to an array, which needs less memory, even if its numbers are text."""
+    import numpy as np
+
+    if depth:
+        return [_rings(each, depth - 1) for each in coordinates]
+    points = [(float(x), float(y)) for x, y, *_ in coordinates]
+    return np.array(points * 4 if len(points) == 1 else points)  # GEOS cannot close one point.

@@ -1,0 +1,72 @@
+"""Read the placemarks of a KML file.
+
+GDAL makes a layer of each folder, and pyogrio parses the whole file again for each layer. Some
+publishers have a folder for each ward.
+"""
+
+import html
+import re
+from collections.abc import Iterator
+from typing import Any
+from xml.etree.ElementTree import Element, TreeBuilder
+from xml.parsers import expat
+
+from ops.loading.crimes.formats import FileError
+
+# ArcGIS writes a shape's values only into an HTML table in its description.
+_TABLE_ROW = re.compile(r"<t[dh][^<>]*>([^<]+)</t[dh]>\s*<td[^<>]*>([^<]*)</td>", re.IGNORECASE)
+
+
+def placemarks(text: str) -> Iterator[tuple[Any, dict[str, str]]]:
+    """Yield each placemark's shape, which is None if it is unreadable, and its values."""
+    for folder in _parse(text).iter():
+        folder_name = folder.findtext("name", "")
+        for mark in folder.findall("Placemark"):
+            name, about = mark.findtext("name", ""), mark.findtext("description", "")
+            values = {"Name": name, "description": about, "folder": folder_name}
+            for heading, value in _TABLE_ROW.findall(about):
+                values[html.unescape(heading).strip()] = html.unescape(value)
+            for data in (*mark.iter("Data"), *mark.iter("SimpleData")):
+                values[data.get("name", "")] = data.findtext("value", data.text or "")
+            yield _shape(mark), values
+
+
+def _parse(text: str) -> Element:
+    """Parse XML without namespaces, because ArcGIS uses a prefix that it does not declare."""
+    if "<!ENTITY" in text:
+        raise FileError("defines XML entities, which KML does not use: save it as GeoJSON")
+    tree, parser = TreeBuilder(), expat.ParserCreate()
+    parser.StartElementHandler = lambda tag, values: tree.start(tag.rpartition(":")[2], values)
+    parser.EndElementHandler = lambda tag: tree.end(tag.rpartition(":")[2])
+    parser.CharacterDataHandler = tree.data
+    try:
+        parser.Parse(text.lstrip(), True)
+    except expat.ExpatError as error:
+        raise FileError(f"is cut off or damaged: {error}. Download it again") from error
+    root = tree.close()
+    if root.find(".//Placemark//Placemark") is not None:
+        raise FileError("is damaged: it has a placemark within a placemark. Download it again")
+    return root
+
+
+def _shape(mark: Element) -> Any:
+    import shapely
+
+    try:
+        polygons = [
+            shapely.Polygon(outer, _points(polygon, "innerBoundaryIs/*/coordinates"))
+            for polygon in mark.iter("Polygon")
+            for outer in _points(polygon, "outerBoundaryIs/*/coordinates")
+        ]
+        if polygons:
+            return shapely.MultiPolygon(polygons)
+        return shapely.MultiPoint(next(iter(_points(mark, ".//coordinates")), None))
+    except (ValueError, shapely.GEOSException):
+        return None
+
+
+def _points(element: Element, path: str) -> list[list[tuple[float, float]]]:
+    """Return the points of each `coordinates` element at `path`, without their heights."""
+    texts = (" ".join((each.text or "").split()) for each in element.findall(path))
+    lines = ([point.split(",") for point in re.sub(" ?, ?", ",", text).split()] for text in texts)
+    return [[(float(x), float(y)) for x, y, *_ in line] for line in lines]

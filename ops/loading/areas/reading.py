@@ -1,0 +1,195 @@
+"""Read the shapes of a boundary file, and their values."""
+
+import io
+import json
+import re
+import warnings
+from contextlib import suppress
+from dataclasses import dataclass
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+from ops.loading.areas import geojson, kml
+from ops.loading.crimes import files, kinds, layers, sources, tables
+from ops.loading.crimes.formats import FileError, plain
+from ops.loading.crimes.text import with_windows_1252
+
+KINDS = "GeoJSON, TopoJSON, ArcGIS JSON, KML, a shapefile or a GeoPackage"
+NO_POLYGONS = "holds no polygons: wards and districts must be areas, not lines or points"
+MOST_SHAPES = 50_000
+_KML, _TOPOJSON, _ARCGIS = ".kml", ".topojson", ".json"
+_MARKS = {
+    _KML: r"<(.*<)?(kml:)?kml[\s>]",
+    _TOPOJSON: r'\{.*"(Topology"|arcs"\s*:)',
+    _ARCGIS: r'\{.*"(esriGeometry|rings"\s*:\s*\[)',
+    layers.GEOJSON: r'\{.*"(Feature(Collection)?"|(features|coordinates)"\s*:)',
+}
+# The prefix forces the driver, because GDAL's other JSON drivers may open further files.
+_DRIVERS = {layers.GEOJSON: "GeoJSON:", _TOPOJSON: "TopoJSON:", _ARCGIS: "ESRIJSON:"}
+_SUFFIXES = [
+    re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
+    for suffixes in ("geojson|shp|gpkg|zip", "kml|kmz|topojson|json")
+]
+_XML_ENCODING = re.compile(rb"""\s*<\?xml[^>]*encoding=["']([\w-]+)""")
+
+
+@dataclass
+class Layer:
+    """A file's shapes, in degrees if it states their system. An unreadable shape is None."""
+
+    shapes: Any
+    columns: dict[str, list[str]]
+    name: str | None = None
+    is_encoding_guessed: bool = False
+
+
+def find(path: Path, layer: str | None) -> layers.Source:
+    """Return the file to read, which may be one of several in a folder or an archive."""
+    try:
+        found, _ = sources.find([path], _SUFFIXES)
+    except FileError as error:
+        raise FileError(str(error).replace("no crime file", "no map of areas")) from None
+    if len(found) > 1:
+        found = [each for each in found if _kind(each)] or found[:1]
+    named = [each for each in found if layer and plain(stem(each)) == plain(layer)]
+    if len(named) > 1:
+        raise FileError(f"{path.name} holds several maps called {layer}: import one of the files")
+    if len(named or found) > 1:
+        choices = " or ".join(f"--layer {stem(each)}" for each in found)
+        raise FileError(f"{path.name} holds several maps: choose one with {choices}")
+    return (named or found)[0]
+
+
+def stem(source: layers.Source) -> str:
+    """Return a file's name without suffixes. The `doc.kml` of a KMZ gets the archive's name."""
+    if source.name == "doc.kml" and not isinstance(source, Path):
+        source = Path(str(source.root.filename))
+    return re.sub(r"(?<=.)(\.[a-z]\w{1,7}){1,2}$", "", source.name, flags=re.IGNORECASE).strip()
+
+
+def read(source: layers.Source, layer: str | None, encoding: str | None) -> Layer:
+    """Read a file, or the `layer` of one that has several. Raises FileError if it is unreadable."""
+    most = files.most_unpacked(files.size(source))
+    try:
+        if (kind := _kind(source)) is None:
+            raise FileError(f"is not {KINDS}: save it as one of these")
+        with source.open("rb") as packed:
+            stream, is_guessed = files.unpacked(packed), False
+            if kind in _MARKS:
+                layers.copy_at_most(stream, whole := io.BytesIO(), most)
+                text, is_guessed = _decode(whole.getvalue(), encoding)
+                text = geojson.corrected(text) if kind == layers.GEOJSON else text
+                stream = io.BytesIO(text.encode())
+            if kind == _KML:
+                found = _read_kml(text, layer)
+            else:
+                with layers.opened(source, stream, kind, most) as copy:
+                    found = _read_with_gdal(copy, kind, layer, encoding)
+    except files.BROKEN as error:
+        raise FileError(f"is cut off or damaged: {error}. Download it again") from error
+    if len(found.shapes) > MOST_SHAPES:
+        raise FileError(f"has more than {MOST_SHAPES:,} shapes: import a part of them")
+    found.is_encoding_guessed |= is_guessed
+    return found
+
+
+def _kind(source: layers.Source) -> str | None:
+    with source.open("rb") as stream:
+        head = files.unpacked(stream).read(kinds.HEAD)
+    text = head.decode(json.detect_encoding(head), "replace").lstrip()
+    marked = (kind for kind, mark in _MARKS.items() if re.match(mark, text, re.DOTALL))
+    return layers.kind_of(head) or next(marked, None)
+
+
+def _decode(data: bytes, encoding: str | None) -> tuple[str, bool]:
+    """Return the text, and whether its encoding is a guess."""
+    with suppress(UnicodeError):
+        return data.decode(json.detect_encoding(data)), False
+    if not encoding and (declared := _XML_ENCODING.match(data)):
+        encoding = declared[1].decode()
+    if not encoding:
+        return with_windows_1252(data.decode("utf-8-sig", "surrogateescape")), True
+    try:
+        return data.decode(encoding), False
+    except (UnicodeError, LookupError):
+        raise FileError(f"is not in {encoding}: name its encoding with --encoding") from None
+
+
+def _read_kml(text: str, folder: str | None) -> Layer:
+    """Read the placemarks of `folder`, or all of them if there is no such folder."""
+    import numpy as np
+
+    marks = list(islice(kml.placemarks(text), MOST_SHAPES + 1))
+    if folder and len(marks) <= MOST_SHAPES:
+        marks = [mark for mark in marks if plain(mark[1]["folder"]) == plain(folder)] or marks
+    headings = dict.fromkeys(heading for _, values in marks for heading in values)
+    if len(headings) > tables.MOST_COLUMNS:
+        raise FileError(tables.TOO_WIDE)
+    columns = {each: [values.get(each, "") for _, values in marks] for each in headings}
+    return Layer(np.array([shape for shape, _ in marks], object), columns)
+
+
+def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | None) -> Layer:
+    import pyogrio.raw
+    import shapely
+
+    dataset = _DRIVERS.get(kind, "") + str(path)
+    with warnings.catch_warnings(action="ignore"):
+        name = _layer_of(dataset, wanted) if kind in (layers.GEOPACKAGE, _TOPOJSON) else None
+        # Unlike the Arrow reader, this one turns arcs into lines, which Shapely needs.
+        about, _, drawn, values = pyogrio.raw.read(
+            dataset,
+            layer=name,
+            encoding=encoding if kind == layers.SHAPEFILE else None,
+            force_2d=True,
+            max_features=MOST_SHAPES + 1,
+            datetime_as_string=True,
+            DATE_AS_STRING="YES",
+        )
+        if drawn is None:
+            raise FileError(NO_POLYGONS)
+        shapes = shapely.from_wkb(drawn, on_invalid="fix")
+    if len(values) > tables.MOST_COLUMNS:
+        raise FileError(tables.TOO_WIDE)
+    is_guessed = kind == layers.SHAPEFILE and not (encoding or path.with_suffix(".cpg").exists())
+    respell = _respell if is_guessed else str
+    columns = {
+        respell(heading): [respell(layers.as_text(value)) for value in column.tolist()]
+        for heading, column in zip(about["fields"], values, strict=True)
+    }
+    return Layer(in_degrees(shapes, about["crs"]), columns, name, is_guessed)
+
+
+def _respell(text: str) -> str:
+    """Read as UTF-8, or else as Windows-1252, the text that GDAL has taken for Latin-1."""
+    try:
+        return _decode(text.encode("latin-1"), None)[0]
+    except UnicodeEncodeError:  # The .dbf file names another code page.
+        return text
+
+
+def in_degrees(shapes: Any, system: str | None) -> Any:
+    """Convert shapes to EPSG:4326. A point that cannot be converted becomes infinite."""
+    import numpy as np
+    import shapely
+
+    if (transformer := layers.transformer_to_degrees(system)) is None:
+        return shapes
+
+    def convert(points: Any) -> Any:
+        converted = np.column_stack(transformer.transform(*points.T))
+        return np.where(np.isnan(converted), np.inf, converted)  # NaN would leave a ring open.
+
+    return shapely.transform(shapes, convert)
+
+
+def _layer_of(dataset: str, wanted: str | None) -> str:
+    found = layers.layers_of(dataset, "Polygon") or layers.layers_of(dataset, "GeometryCollection")
+    named = [each for each in found if wanted and plain(each) == plain(wanted)]
+    if not found:
+        raise FileError(NO_POLYGONS)
+    if len(named or found) > 1:
+        choices = " or ".join(f"--layer {each}" for each in found)
+        raise FileError(f"has several layers of polygons: choose one with {choices}")
+    return (named or found)[0]
