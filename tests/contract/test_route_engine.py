@@ -20,11 +20,15 @@ from ops.loading.streets import command as osm
 from tests.support.metrics import samples
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
-from tests.support.route_engine import engine
+from tests.support.route_engine import engine, metric
 from tests.support.serving import Api, bearer, database_to_serve, serve
 from tests.support.waiting import eventually
 
 LON, LAT = demo_city.LON, demo_city.LAT
+DUSK, SETS_AT_DUSK = "2026-12-31T15:50:00Z", 7
+"""The moment for which the engine prepares costs. With the real clock, it would replace its
+searchers whenever the hour or the daylight changes. At dusk, the current hour alone has five sets.
+"""
 WALK = {
     "from_lon": LON - 0.01,
     "from_lat": LAT,
@@ -46,6 +50,9 @@ def served(primary: Primary, template, folder: Path) -> Iterator[tuple[Api, psyc
     demo_city.write(demo_city.draw(1), streets)
     with database_to_serve(primary, template, "walks") as database:
         osm.load(primary.conninfo("walks"), streets, demo_city.NAME)
+        query = "select pg_get_functiondef('routing.expected_costs'::regproc)"
+        [[definition]] = database.execute(query).fetchall()
+        database.execute(definition.replace("DEFAULT now()", f"DEFAULT '{DUSK}'"))
         socket = str(folder / "routing.sock")
         settings = {"SAFEROUTE_ROUTING_SOCKET": socket}
         with serve([primary.port], "walks", primary.password, **settings) as api:
@@ -142,13 +149,9 @@ def test_errors_are_the_same_with_the_engine(
 def settled(pid: int, port: int) -> list[psutil.Process]:
     """Wait until two hours are prepared. Return the keeper, and the searchers in lane order."""
     [keeper] = psutil.Process(pid).children()
-    eventually(lambda: metric(port, "cost_sets") >= 5 and len(keeper.children()) == 3)
-    return [keeper, *sorted(keeper.children(), key=lambda each: (each.create_time(), each.pid))]
-
-
-def metric(port: int, name: str) -> float:
-    page = httpx.get(f"http://127.0.0.1:{port}/metrics").text
-    return float(page.partition(f"\nsaferoute_routing_{name} ")[2].split()[0])
+    eventually(lambda: metric(port, "cost_sets") == SETS_AT_DUSK and len(keeper.children()) == 3)
+    pids = int(Path("/proc/sys/kernel/pid_max").read_text())  # Process ids wrap around.
+    return [keeper, *sorted(keeper.children(), key=lambda each: (each.pid - keeper.pid) % pids)]
 
 
 def test_walks_wait_neither_for_loading_nor_for_a_slow_search(served, primary, folder):
@@ -163,7 +166,7 @@ def test_walks_wait_neither_for_loading_nor_for_a_slow_search(served, primary, f
             last_lane.suspend()
             slow, walks = other.submit(ask, api, "safest_departure", hours=3), 0
             while not slow.done():
-                assert ask(api, depart_at=None).status_code == 200
+                assert ask(api, depart_at=DUSK).status_code == 200
                 walks += 1
         finally:
             last_lane.resume()
@@ -214,7 +217,7 @@ def test_a_dead_searcher_is_replaced_and_no_walk_is_lost(served, primary, folder
         eventually(lambda: is_up(api))
         before = searches(api, "postgresql")
         first_lane.kill()
-        eventually(lambda: ask(api, depart_at=None) and not any(p.is_running() for p in others))
+        eventually(lambda: ask(api, depart_at=DUSK) and not any(p.is_running() for p in others))
         assert searches(api, "postgresql") == before
 
 

@@ -1,6 +1,7 @@
 """Runs the route engine as a real process for tests."""
 
-from collections.abc import Iterator
+import math
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -14,11 +15,15 @@ from tests.support.waiting import eventually
 
 @contextmanager
 def engine(
-    primary: Primary, database: str, folder: Path, port: int | None = None
+    primary: Primary,
+    database: str,
+    folder: Path,
+    port: int | None = None,
+    main: Callable[[], None] | None = None,
 ) -> Iterator[Forked]:
-    """Run `python -m routing` on routing.sock in `folder`, and wait until it has loaded the city.
+    """Run `python -m routing` on routing.sock in `folder`, and wait until it has loaded a city.
 
-    The engine serves its metrics on `port`.
+    The engine serves its metrics on `port`. `main` replaces its entry point, to inject a fault.
     """
     port = port or free_port()
     environment = {
@@ -30,15 +35,13 @@ def engine(
         "SAFEROUTE_ADMIN_PORT": str(port),
     }
     log = folder / "routing.log"
-    process = Forked(main_of("routing"), "routing", environment=environment, stdout=log, stderr=log)
+    process = Forked(
+        main or main_of("routing"), "routing", environment=environment, stdout=log, stderr=log
+    )
 
     def has_loaded_city() -> bool:
         assert process.poll() is None, log.read_text()
-        try:
-            page = httpx.get(f"http://127.0.0.1:{port}/metrics").text
-        except httpx.HTTPError:
-            return False
-        return "saferoute_routing_networks 1.0" in page
+        return metric(port, "networks") >= 1
 
     try:
         eventually(has_loaded_city)
@@ -46,3 +49,12 @@ def engine(
     finally:
         process.kill()
         process.wait()
+
+
+def metric(port: int, name: str) -> float:
+    """Return the metric `saferoute_routing_<name>`, or NaN if the engine does not answer."""
+    try:
+        page = httpx.get(f"http://127.0.0.1:{port}/metrics").text
+    except httpx.TransportError:
+        return math.nan
+    return float(page.partition(f"\nsaferoute_routing_{name} ")[2].split()[0])
