@@ -10,7 +10,9 @@ import os
 import select
 import socket
 import time
-from contextlib import ExitStack, suppress
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from ctypes import c_int
 from functools import partial
 
 import orjson
@@ -20,6 +22,7 @@ from common.settings import Settings, sessions
 from common.system import heap
 from common.system.memory import total_memory
 from routing import reader, searchers
+from routing.backoff import Backoff
 from routing.cost_sets import Key
 from routing.engine import Engine
 
@@ -32,8 +35,14 @@ logger = logging.getLogger("saferoute.routing")
 class Keeper:
     """Keeps the searchers in sync with the standby database and the clock."""
 
-    def __init__(self, known: Settings, server: socket.socket) -> None:
-        """Store the connection settings. The database connection is opened on first use."""
+    def __init__(
+        self, known: Settings, server: socket.socket, busy_with: c_int, crashes: Backoff
+    ) -> None:
+        """Store the connection settings. The database connection is opened on first use.
+
+        `busy_with` is shared with the server, which reads from it the city that has killed this
+        process. `crashes` has the cities that killed earlier keepers.
+        """
         self._conninfo = known.conninfo(
             "authenticator", known.authenticator_password, primary=False
         )
@@ -44,8 +53,10 @@ class Keeper:
         self._engine.on_miss = self._report_miss
         self._misses, self._reports = socket.socketpair(type=socket.SOCK_SEQPACKET)
         self._searchers: list[int] = []
-        self._is_published = True
+        self._is_published = not crashes.retries
         self._next_poll = 0.0
+        self._busy_with = busy_with
+        self._loads, self._costs = Backoff(retries=dict(crashes.retries)), Backoff()
 
     def keep(self) -> None:
         """Poll the database until the server ends. During an outage, the loaded networks stay."""
@@ -78,16 +89,24 @@ class Keeper:
         for city_id in known.keys() - found.keys():
             self._engine.remove(city_id)
             self._is_published = False
-        self._prepare()  # Do this first, so that a city that fails to load cannot prevent it.
-        for city_id, version in found.items():
-            if known.get(city_id) != version:
-                self._load(city_id, version)
+        for city_id in self._loads.retries.keys() - found.keys():
+            self._forget_failure(city_id)
+        changed = [city_id for city_id in found if known.get(city_id) != found[city_id]]
+        try:
+            self._prepare()  # Do this first, so that a city that loads slowly cannot delay it.
+        finally:  # A city can be searched without prepared costs.
+            for city_id in sorted(changed, key=lambda each: (each in self._loads.retries, each)):
+                if self._loads.is_due(city_id):
+                    self._load(city_id, found[city_id])
 
     def _load(self, city_id: int, version: str) -> None:
         earlier = self._engine.get(city_id)
         # Ask before reading, so that later searchers inherit the time limit if reading fails.
         is_served = earlier is not None and self._engine.is_usable(earlier, version)
-        network = reader.read(self._connect(), city_id, earlier)
+        connection, network = self._connect(), None
+        with self._attempt(city_id, "load the streets", self._loads):
+            network = reader.read(connection, city_id, earlier)
+            self._forget_failure(city_id)
         del earlier  # Otherwise the new searchers would keep it in memory.
         if network is None:
             return
@@ -110,12 +129,42 @@ class Keeper:
         searchers have released their memory.
         """
         current, coming = reader.expected_costs(self._connect())
-        missing = self._engine.costs.pin(current + coming)
+        pinned = self._engine.costs.pin(current + coming)
+        missing = [key for key in pinned if self._costs.is_due(key.city_id)]
         for key in [key for key in missing if key in current] or missing:
-            self._engine.costs.prepare(key)
-            self._is_published = False
+            self._change_costs(key, self._engine.costs.prepare)
         if not self._is_published:
             self._publish()
+
+    def _change_costs(self, key: Key, prepare: Callable[[Key], bool]) -> None:
+        """Call `prepare`, which returns whether it has added a set, unless the city must wait."""
+        if self._costs.is_due(key.city_id):
+            with self._attempt(key.city_id, "prepare the costs", self._costs):
+                if prepare(key):
+                    self._is_published = False
+
+    @contextmanager
+    def _attempt(self, city_id: int, work: str, backoff: Backoff) -> Iterator[None]:
+        """Confine any error of the block to this city: log it, and postpone the next attempt."""
+        self._busy_with.value = city_id
+        try:
+            yield
+        except Exception as error:
+            logger.warning(
+                "[routing.city_failed] Could not %s of city %s (%s), so its routes may be slow. "
+                "Will retry in %s s. If this recurs, check the free memory and PostgreSQL's log.",
+                work,
+                city_id,
+                type(error).__name__,
+                backoff.postpone(city_id),
+            )
+            self._is_published = False
+        finally:
+            self._busy_with.value = 0
+
+    def _forget_failure(self, city_id: int) -> None:
+        if self._loads.retries.pop(city_id, None):
+            self._is_published = False
 
     def _count_misses(self) -> bool:
         """Read the searchers' reports until a poll is due. Return False if the server has ended."""
@@ -125,8 +174,7 @@ class Keeper:
                 return False
             if readable:
                 key, links = orjson.loads(self._misses.recv(4096))
-                if self._engine.costs.count_miss(Key(**key), links):
-                    self._is_published = False
+                self._change_costs(Key(**key), partial(self._engine.costs.count_miss, links=links))
         return True
 
     def _report_miss(self, key: Key, links: int) -> None:
@@ -139,6 +187,7 @@ class Keeper:
         costs = self._engine.costs
         figures = {
             "networks": len(self._engine.versions),
+            "failed_networks": len(self._loads.retries),
             "cost_sets": len(costs.ready),
             "cost_bytes": costs.size,
             "cost_bytes_limit": costs.limit,
@@ -159,7 +208,7 @@ class Keeper:
 
     def _search(self, line: socket.socket, links: float, inherited: list[int]) -> None:
         """Run a searcher. It closes the inherited sockets, or their peers would never see EOF."""
-        if self._connection is not None:
+        if self._connection is not None and not self._connection.closed:
             os.close(self._connection.fileno())
         for descriptor in (*inherited, self._server.fileno()):
             os.close(descriptor)
@@ -177,7 +226,7 @@ class Keeper:
                     self._is_published = False
 
     def _connect(self) -> psycopg.Connection:
-        if self._connection is None:
+        if self._connection is None or self._connection.closed:
             self._connection = psycopg.connect(
                 self._conninfo,
                 autocommit=True,

@@ -100,7 +100,7 @@ class Lane(asyncio.Protocol):
         if self._running is not None or self._transport.is_closing():
             return
         if self._is_retired:
-            self._kill()
+            self.kill()
         elif self._waiting:
             is_behind = time.monotonic() - self._waiting[0].asked_at > _BEHIND_S
             self._running = self._waiting.pop() if is_behind else self._waiting.popleft()
@@ -133,9 +133,12 @@ class Lane(asyncio.Protocol):
             "[routing.searcher_hung] A search process of the route engine hangs, and is replaced. "
             "If this recurs, check whether the machine is swapping."
         )
-        self._kill()
+        self.kill()
 
-    def _kill(self) -> None:
+    def kill(self) -> None:
+        """End the searcher at once, unless it has already ended."""
+        if self._transport.is_closing():
+            return
         with suppress(ProcessLookupError):
             os.kill(self._pid, signal.SIGKILL)
         self._transport.abort()

@@ -35,6 +35,7 @@ SECONDS = Histogram(
 _FOUND, _LEFT, _FAILED, _ABANDONED = map(ANSWERS.labels, ("found", "left", "failed", "abandoned"))
 _GAUGES = {
     "networks": Gauge("saferoute_routing_networks", "Cities that can be searched."),
+    "failed_networks": Gauge("saferoute_routing_failed_networks", "Cities whose last load failed."),
     "cost_sets": Gauge(
         "saferoute_routing_cost_sets",
         "Costs in memory: one set for each city, hour, aversion and what is closed.",
@@ -85,6 +86,11 @@ class Server:
                 for name, value in figures.items():
                     _GAUGES[name].set(value)
                 keeper.send(b".")
+
+    def close(self) -> None:
+        """End the searchers, and leave their requests to PostgreSQL."""
+        for lane in self._lanes:
+            lane.kill()
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Keep reading during a search, to notice when the client disconnects."""

@@ -248,6 +248,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has no route engine, so PostgreSQL searches, more slowly."
+      - alert: SafeRouteCityNotLoaded
+        expr: saferoute_routing_failed_networks > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The route engine at {{ $labels.instance }} cannot load a city. Its log says which."
       - alert: SafeRouteLiveUnheard
         expr: saferoute_live_unheard_topics > 0
         for: 1m

@@ -84,7 +84,11 @@ def needs(program: Program, place: Place) -> Needs:
             return Needs(after=("saferoute-patroni.service",))
         case "routing":
             # Kill the route engine first when memory runs out: PostgreSQL can route without it.
-            lines = (f"RuntimeDirectory={Path(ROUTING_FOLDER).name}", "OOMScoreAdjust=500")
+            lines = (
+                f"RuntimeDirectory={Path(ROUTING_FOLDER).name}",
+                "OOMScoreAdjust=500",
+                "OOMPolicy=continue",
+            )
             return Needs(after=("saferoute-patroni.service",), lines=lines)
         case "sos":
             return Needs(
