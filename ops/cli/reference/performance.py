@@ -137,6 +137,10 @@ LABELS = {
         "saferoute partitions list": "listing 6,000 partitions with `saferoute partitions`",
         "saferoute partitions health": "checking their health",
     },
+    "command": {
+        "saferoute --help": "`saferoute --help`",
+        "saferoute replicas status": "`saferoute replicas status`",
+    },
     "analysts": {
         "a year by ward: crimes_in": "a year's crimes by ward, with `crimes_in`",
         "a year by ward: a join": "the same by joining the view `crimes`",
