@@ -19,10 +19,18 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from cryptography import x509
+from prometheus_client import Gauge
 
 from common.settings import Settings
 from common.settings.own_servers import SslMode, system_authorities
 from common.system.paths import HOME
+
+EXPIRY_METRIC = "saferoute_tls_expiry_timestamp_seconds"
+_EXPIRY = Gauge(
+    EXPIRY_METRIC,
+    "When the TLS certificate and the authority that this process has loaded expire.",
+    ["file"],
+)
 
 
 class TlsError(Exception):
@@ -90,7 +98,7 @@ def identity(settings: Settings) -> ssl.SSLContext | None:
             "TLS is only partly configured: set all of SAFEROUTE_TLS_CERTIFICATE, "
             "SAFEROUTE_TLS_KEY and SAFEROUTE_TLS_CA"
         )
-    _check("SAFEROUTE_TLS_CERTIFICATE", certificate)
+    _EXPIRY.labels("certificate").set(_check("SAFEROUTE_TLS_CERTIFICATE", certificate))
     _read("SAFEROUTE_TLS_KEY", key)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.minimum_version = ssl.TLSVersion.TLSv1_2
@@ -101,7 +109,7 @@ def identity(settings: Settings) -> ssl.SSLContext | None:
             f"SAFEROUTE_TLS_KEY: {key} is not the key of {certificate} "
             f"({getattr(error, 'reason', None) or error})"
         ) from error
-    _trust_authority(context, authority)
+    _EXPIRY.labels("authority").set(_trust_authority(context, authority))
     context.verify_mode = ssl.CERT_REQUIRED
     return context
 
@@ -133,13 +141,15 @@ def refusal(error: BaseException | None) -> str | None:
     return None
 
 
-def _trust_authority(context: ssl.SSLContext, path: Path) -> None:
-    _check("SAFEROUTE_TLS_CA", path)
+def _trust_authority(context: ssl.SSLContext, path: Path) -> float:
+    """Make the context trust this authority, and return the Unix time at which it expires."""
+    end = _check("SAFEROUTE_TLS_CA", path)
     context.load_verify_locations(HOME / path)
+    return end
 
 
-def _check(setting: str, path: Path) -> None:
-    """Raise TlsError unless the file holds a certificate that is currently valid."""
+def _check(setting: str, path: Path) -> float:
+    """Return the Unix time at which a certificate expires. Raise TlsError unless it is valid."""
     try:
         found = x509.load_pem_x509_certificates(_read(setting, path))
     except ValueError as error:
@@ -154,6 +164,7 @@ def _check(setting: str, path: Path) -> None:
         raise TlsError(
             f"{setting}: {path} is not valid before {first.not_valid_before_utc:%Y-%m-%d %H:%M} UTC"
         )
+    return first.not_valid_after_utc.timestamp()
 
 
 def _read(setting: str, path: Path) -> bytes:

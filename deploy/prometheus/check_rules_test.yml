@@ -70,12 +70,12 @@ tests:
           - {labels: '{alertname="SafeRouteCertificateExpiring", severity="ticket"}', value: 1}
           - {labels: '{alertname="SafeRouteCheckFindsProblem", severity="ticket"}', value: 1}
 
-  - name: the probe alone notices a certificate with ten days left
+  - name: the probe alone notices a certificate with 27 days left
     interval: 15s
     input_series:
       - {series: saferoute_worker_database_up, values: 1x80}
       - {series: saferoute_sign_in_possible, values: 1x80}
-      - {series: 'probe_ssl_earliest_cert_expiry{job="saferoute-public"}', values: 864000x80}
+      - {series: 'probe_ssl_earliest_cert_expiry{job="saferoute-public"}', values: 2332800x80}
     promql_expr_test:
       - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
         eval_time: 8m
@@ -142,3 +142,32 @@ tests:
         eval_time: 11m
         exp_samples:
           - {labels: '{alertname="SafeRouteSelfTestSlow", severity="ticket"}', value: 1}
+
+  - name: whatever runs out within a month is one ticket
+    interval: 15s
+    input_series:
+      - {series: saferoute_worker_database_up, values: 1x80}
+      - {series: saferoute_sign_in_possible, values: 1x80}
+      - {series: 'saferoute_check_state{subject="certificate"}', values: 1x80}
+      - {series: 'saferoute_check_state{subject="transaction ids"}', values: 1x80}
+      - {series: 'saferoute_check_state{subject="sequences"}', values: 2x80}
+    promql_expr_test:
+      - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="SafeRouteCertificateExpiring", severity="ticket"}', value: 1}
+          - {labels: '{alertname="SafeRouteCounterRunningOut", severity="ticket"}', value: 2}
+
+  - name: a loaded certificate with 29 days left and a city that is not loaded are tickets
+    interval: 15s
+    input_series:
+      - {series: saferoute_worker_database_up, values: 1x80}
+      - {series: saferoute_sign_in_possible, values: 1x80}
+      - {series: 'saferoute_tls_expiry_timestamp_seconds{file="authority"}', values: 2505600x80}
+      - {series: 'saferoute_routing_failed_networks', values: 1x80}
+    promql_expr_test:
+      - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="SafeRouteCertificateExpiring", severity="ticket"}', value: 1}
+          - {labels: '{alertname="SafeRouteCityNotLoaded", severity="ticket"}', value: 1}

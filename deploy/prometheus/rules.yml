@@ -161,18 +161,26 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A setting is misspelt and ignored. `saferoute check` names it.
+      # The probe allows two days for certbot, which renews at 30.
       - alert: SafeRouteCertificateExpiring
         expr: |
-          max(saferoute_check_state{subject="certificate"}) == 2
-          or min(probe_ssl_earliest_cert_expiry{job="saferoute-public"}) - time() < 14 * 86400
+          max(saferoute_check_state{subject="certificate"}) > 0
+          or min(saferoute_tls_expiry_timestamp_seconds) - time() < 30 * 86400
+          or min(probe_ssl_earliest_cert_expiry{job="saferoute-public"}) - time() < 28 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: The certificate expires within 14 days. Renew it, or see why the renewal fails.
+          summary: A certificate expires within a month. Run `saferoute check`, and see docs/how-to/renew-what-runs-out.md.
+      - alert: SafeRouteCounterRunningOut
+        expr: max by (subject) (saferoute_check_state{subject=~"transaction ids|sequences"}) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "PostgreSQL's {{ $labels.subject }} may run out, and writes then fail. Run `saferoute check`."
       - alert: SafeRouteCheckFindsProblem
         expr: |
           max by (subject) (saferoute_check_state{
             subject!~"SMS|calls|e-mail|push|app push|ntfy|Telegram|providers file",
-            subject!~"Redis memory|disks|messages|backups|settings|certificate|self-test"
+            subject!~"Redis memory|disks|messages|backups|settings|certificate|transaction ids|sequences|self-test"
           }) == 2
         for: 5m
         labels: {severity: ticket}

@@ -102,3 +102,30 @@ def test_the_rates_of_senders_are_asked_for(own_db: psycopg.Connection) -> None:
         ("warning", "the rate of twilio (voice) is unknown"),
         ("warning", "ops.senders has limits for twillio (voice)"),
     ]
+
+
+def test_a_sequence_near_its_end_is_reported_until_it_is_widened_as_the_manual_says(own_db) -> None:
+    environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
+
+    def after(statements: str) -> str:
+        own_db.execute(statements)
+        own_db.commit()
+        return " ".join(saferoute_here("check", **environment).stdout.split())
+
+    own_db.execute("grant select on all sequences in schema tests to saferoute_owner")
+    name = "public.visits_visit_id_seq"
+    assert f"{name} cannot be read" in after("create table public.visits (visit_id serial)")
+    said = after(f"grant select on {name} to saferoute_owner; select setval('{name}', 2100000000)")
+    assert f"PROBLEM sequences {name}: 97.8 % are used" in said
+    assert "ok transaction ids" in said
+    manual = (REPOSITORY / "docs/how-to/renew-what-runs-out.md").read_text()
+    assert "ok sequences" in after(re.findall(r"```sql(.*?)```", manual, re.S)[0])
+
+
+def test_check_asks_patroni_and_points_to_six_commands_that_exist(own_db) -> None:
+    dead = str(free_port())
+    cluster = {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{dead}", "SAFEROUTE_PATRONI_PORT": dead}
+    said = saferoute_here("check", **owners_environment(own_db) | cluster).stdout
+    assert "PROBLEM  failover" in said
+    named = re.findall(r"^  saferoute (.+?)  ", said, re.M)
+    assert [saferoute_here(*each.split(), "--help").returncode for each in named] == [0] * 6

@@ -34,6 +34,7 @@ _REASONS = {
     "It writes only what the operator has been e-mailed.": """
         tasks.begin_concern_look, tasks.note_concerns, tasks.finish_concern_look
     """,
+    "It writes only readings of transaction ids and sequences.": "tasks.note_counters",
     "Only the provider can call it. The function in schema tasks that it runs is called.": """
         GET /callbacks/gateway/receipt, POST /callbacks/gateway/receipt,
         GET /callbacks/gateway/reply, POST /callbacks/gateway/reply,

@@ -69,7 +69,8 @@ def test_statement_statistics_show_functions_but_no_password(stack: Stack) -> No
         with stack.connect("admin", server) as operator:
             operator.execute("set role operator")
             kept = operator.execute("select query, calls from pg_stat_statements").fetchall()
-        calls += sum(calls for query, calls in kept if "/*action='safe_routes'" in query)
+            slowest = operator.execute("select function_name, calls from ops.slowest_calls")
+            calls += dict(slowest.fetchall()).get("safe_routes") or 0
         assert not any("alter role" in query.lower() for query, _ in kept)
     assert calls > 0
 

@@ -1,11 +1,16 @@
 """With `tls = true` in the inventory, the rendered files allow no unencrypted connection."""
 
+import subprocess
+from collections import Counter
 from pathlib import Path
 
 import pytest
 import yaml
 
-from ops.deployment.ha import files, identities, place, secrets
+from common.settings import Settings
+from ops.deployment import cluster_state
+from ops.deployment.checklist.certificates import _probes, inner
+from ops.deployment.ha import certificates, files, identities, members, place, secrets
 from ops.deployment.ha.inventory import Inventory
 from ops.deployment.ha.place import File
 from ops.shared.errors import OperatorError
@@ -118,3 +123,44 @@ def test_a_missing_certificate_is_reported(inventory: Inventory, tmp_path: Path)
         files.render(
             inventory, inventory.host("a"), place.real(15), secrets.known(tmp_path), tmp_path
         )
+
+
+def unpack(inventory: Inventory, folder: Path, name: str) -> Path:
+    """Write the certificates of host a into a new folder."""
+    (folder / name).mkdir()
+    for path, file in render(inventory, folder, "a").items():
+        if path.endswith(".crt"):
+            (folder / name / Path(path).name).write_text(file.text)
+    return folder / name
+
+
+def expiring(unpacked: Path) -> set[str]:
+    """Return the subjects of the certificates that `check` warns of, without asking a server."""
+    plain = {"database_sslmode": "disable", "redis_url": "redis://127.0.0.1"}
+    found = inner(Settings(_env_file=None, tls_ca=unpacked / "ca.crt", **plain))
+    return {each.text.partition(" in ")[0] for each in found if each.level != "ok"}
+
+
+@pytest.mark.parametrize("lifetime", ["DAYS", "AUTHORITY_DAYS"])
+def test_certificates_are_announced_and_can_be_renewed_host_by_host(
+    inventory: Inventory, tmp_path: Path, lifetime: str
+) -> None:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(certificates, lifetime, 30)
+        old = unpack(inventory, tmp_path, "old")
+    assert expiring(old) >= {"CN=a", "CN=b", "CN=g1", "CN=g2", "CN=operator"}
+    assert ("CN=Safe Route cluster" in expiring(old)) == (lifetime == "AUTHORITY_DAYS")
+    new = unpack(inventory, tmp_path, "new")
+    assert not expiring(new)
+    for client, server in ((old, new), (new, old)):
+        verify = ["openssl", "verify", "-x509_strict", "-CAfile", client / "ca.crt"]
+        assert subprocess.run([*verify, server / "host.crt"]).returncode == 0
+
+
+def test_check_asks_the_servers_of_every_host(inventory, tmp_path, monkeypatch) -> None:
+    (tmp_path / "env").write_text(render(inventory, tmp_path, "a")["saferoute.env"].text)
+    values = Settings(_env_file=tmp_path / "env", tls_ca=tmp_path / "certificates/ca.crt")
+    monkeypatch.setattr(cluster_state, "known_inventory", lambda: inventory)
+    monkeypatch.setattr(cluster_state, "processes", lambda: members._ordered(inventory, id))
+    asked = Counter(name.split()[0] for name, _ in _probes(values))
+    assert asked == {"PostgreSQL": 4, "Redis": 6, "Patroni": 3, "api-1": 3, "sos": 3, "live-1": 3}

@@ -33,6 +33,12 @@ def tidy() -> None:
         pass
 
 
+@app.task(name="note_counters")
+def note_counters() -> None:
+    """Read the transaction ids and sequences, so that `ops.counters` can forecast their end."""
+    database.call("note_counters")
+
+
 @app.task(name="spread_masters")
 def spread_masters() -> None:
     """Rebalance the masters of Redis Cluster after a host has come back."""

@@ -37,6 +37,7 @@ ENTRIES = {
     "fetch_texts": _entry("fetch_texts", "bulk", crontab(minute="*/10"), 600),
     "offer_messengers": _entry("offer_messengers", "default", crontab(minute="*/10"), 600),
     "tidy": _entry("tidy", "default", crontab(minute="*/10"), 600),
+    "note_counters": _entry("note_counters", "default", crontab(hour=5, minute=0), 12 * 3600),
     "sweep_access": _entry("sweep_access", "default", crontab(), 60),
     # The database decides whether a test is due. The old `last_run_at` makes beat ask as soon as it
     # starts, so that the self-test is not overdue after the platform was stopped for a while.

@@ -9,6 +9,7 @@ from common.settings import Settings
 from ops.database.schema import drift, installed, sources
 from ops.deployment import cluster_state
 from ops.deployment.checklist.context import Verdicts, connect, own_profile
+from ops.deployment.ha import replicas as members
 from ops.deployment.install.findings import Finding, Level
 from ops.deployment.local import service
 from ops.servers.processes import answers
@@ -178,6 +179,16 @@ def sender_limits(values: Settings) -> Verdicts:
             harm = "so a new SOS can wait in its queue behind repeats"
             remedy = f"State its rate and other limits in ops.senders: see {manual}"
             yield "warning", f"the rate of {name} is unknown, {harm}. {remedy}"
+
+
+def failover(values: Settings) -> Verdicts:
+    """Check that Patroni answers in a cluster. The database's own views cannot show that."""
+    if values.patroni_port is None:
+        return
+    if members.has_leader():
+        yield "ok", "Patroni answers, and has a leader"
+    else:
+        yield "problem", "Patroni is silent or has no leader: see `saferoute replicas status`"
 
 
 def hosts(_: Settings) -> Verdicts:

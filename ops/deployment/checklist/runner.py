@@ -6,7 +6,16 @@ from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 
 from common.settings import Settings, settings
-from ops.deployment.checklist import capacity, cities, configuration, operation, providers, site
+from ops.deployment.checklist import (
+    capacity,
+    certificates,
+    cities,
+    configuration,
+    counters,
+    operation,
+    providers,
+    site,
+)
 from ops.deployment.checklist.context import Verdicts
 from ops.deployment.install import checks
 from ops.deployment.install.findings import Finding
@@ -22,11 +31,13 @@ def findings() -> list[Finding]:
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
         **_of_subjects({"server files": configuration.server_settings}),
         "public address": site.public_address,
+        "TLS": certificates.inner,
         **_of_subjects({"database": operation.database, "schema": operation.schema}),
         **_of_subjects({"own changes": operation.own_changes, "channels": providers.channels}),
         **_of_subjects({each.subject: each.examine for each in providers.PROVIDERS}),
         **_of_subjects({"messages": operation.messages, "senders": operation.sender_limits}),
         "concerns": operation.concerns,
+        "counters": counters.counters,
         "Redis": checks.redis,
         **_of_subjects(
             {
@@ -42,6 +53,7 @@ def findings() -> list[Finding]:
         "pg_dump": checks.pg_dump,
         "route engine": lambda _: checks.route_engine(),
         "server log": checks.server_log,
+        **_of_subjects({"failover": operation.failover}),
         **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
     }
     return run(every, settings())

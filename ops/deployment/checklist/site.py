@@ -3,18 +3,20 @@
 import socket
 import ssl
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
-from typing import Any
 from urllib.parse import urlsplit
 
 import httpx
 
 from common.settings import Settings
+from ops.deployment.checklist import certificates
 from ops.deployment.checklist.context import TIMEOUT_S, connect, key_ids, own_profile
+from ops.deployment.ha.certificates import RENEW_DAYS
 from ops.deployment.install.findings import Finding
+from ops.deployment.local.public import Https
 from ops.shared.trial import is_reached_by_others
 
-_RENEW_BEFORE = timedelta(days=14)
+_ACME_DAYS = 28
+"""certbot renews at 30 days, and runs once a day. An earlier warning would precede each renewal."""
 
 
 def public_address(values: Settings) -> Iterator[Finding]:
@@ -32,10 +34,12 @@ def public_address(values: Settings) -> Iterator[Finding]:
             f"{url} has no HTTPS, so positions travel unencrypted: use an https:// address"
         )
     else:
-        yield from examine_site(url, key_ids(values))
+        profile = own_profile()
+        is_automatic = profile and profile.public and profile.public.https is Https.ACME
+        yield from examine_site(url, key_ids(values), _ACME_DAYS if is_automatic else RENEW_DAYS)
 
 
-def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding]:
+def examine_site(url: str, our_keys: set[str], warning_days: int = RENEW_DAYS) -> Iterator[Finding]:
     """Check that an HTTPS address leads to this platform, and that its certificate is not expiring.
 
     The platform is recognised by finding one of `our_keys` in the JWKS that the address serves.
@@ -45,7 +49,7 @@ def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding]:
         with httpx.Client(verify=trust, timeout=TIMEOUT_S) as client:
             answer = client.get(f"{url}/.well-known/jwks.json")
             tls = answer.extensions["network_stream"].get_extra_info("ssl_object")
-            certificate: dict[str, Any] = (tls and tls.getpeercert()) or {}
+            ends = certificates.chain("the certificate", tls) if tls else {}
         shown = {key["kid"] for key in answer.raise_for_status().json()["keys"]}
     except httpx.HTTPStatusError as error:
         yield _problem(
@@ -61,17 +65,9 @@ def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding]:
             yield _problem(f"{url} is another Safe Route: point {host} at this platform")
             return
         yield Finding("public address", "ok", f"{url} reaches this platform")
-        if certificate:
-            end = datetime.fromtimestamp(ssl.cert_time_to_seconds(certificate["notAfter"]), UTC)
-            yield _certificate(end)
-
-
-def _certificate(end: datetime) -> Finding:
-    left = end - datetime.now(UTC)
-    days = f"{end:%Y-%m-%d}, in {round(left / timedelta(days=1))} days"
-    if left < _RENEW_BEFORE:
-        return Finding("certificate", "problem", f"the certificate expires on {days}: renew it")
-    return Finding("certificate", "ok", f"the certificate is valid until {days}")
+        if ends:
+            first = min(ends, key=ends.__getitem__)
+            yield certificates.judge(first, ends[first], warning_days)
 
 
 def _problem(text: str) -> Finding:

@@ -86,26 +86,28 @@ def authority(folder: Path) -> Certificate:
 
 
 def make(folder: Path, hosts: Mapping[str, Collection[str]]) -> list[str]:
-    """Create the certificate authority if it is missing, and issue the hosts' certificates.
+    """Create or renew the certificate authority, and issue the hosts' certificates.
 
     `hosts` maps each host to the names and addresses by which others reach it. An existing
     certificate is kept if this authority signed it, it has exactly those names, and it is valid for
-    at least RENEW_DAYS more days. Return the names of the hosts that got a new certificate.
+    at least RENEW_DAYS more days. Return the names of the hosts that got a new certificate, after
+    that of the authority if it was renewed.
     """
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o700)
     issuer = authority(folder)
+    renewed = []
     if not issuer.exists:
-        _make_authority(issuer)
-    elif issuer.days_left < 0:
-        raise OperatorError(
-            f"The cluster's CA certificate {issuer.path} has expired. Remove {folder}, run the "
-            "command again, and restart every host."
-        )
+        _make_authority(issuer, ec.generate_private_key(ec.SECP256R1()))
+    # Renew it before the hosts' certificates, which cannot outlast it. It keeps its key, so that
+    # hosts with the old and with the new files trust each other.
+    elif issuer.days_left < 2 * RENEW_DAYS:
+        _make_authority(issuer, issuer.key)
+        renewed.append(issuer.name)
     due = [name for name in hosts if not _is_valid(Certificate(folder, name), issuer, hosts[name])]
     for name in due:
         _make_host(Certificate(folder, name), issuer, hosts[name])
-    return due
+    return renewed + due
 
 
 def _is_valid(found: Certificate, issuer: Certificate, names: Collection[str]) -> bool:
@@ -120,8 +122,8 @@ def _is_valid(found: Certificate, issuer: Certificate, names: Collection[str]) -
     return is_its_key and list(known) == _general_names(names)
 
 
-def _make_authority(found: Certificate) -> None:
-    key, name = ec.generate_private_key(ec.SECP256R1()), _subject("Safe Route cluster")
+def _make_authority(found: Certificate, key: ec.EllipticCurvePrivateKey) -> None:
+    name = _subject("Safe Route cluster")
     builder = (
         _builder(AUTHORITY_DAYS, key)
         .subject_name(name)

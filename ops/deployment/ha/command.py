@@ -85,8 +85,11 @@ def render(
     out.mkdir(parents=True, exist_ok=True)
     out.chmod(0o700)
     there, passwords = place.real(major), secrets.known(out)
-    if found.inventory.tls:
-        identities.make(found.inventory, found.issued)
+    if found.inventory.tls and (issued := identities.make(found.inventory, found.issued)):
+        typer.echo(
+            f"New certificates: {', '.join(issued)}. Programs that already run must load them: see "
+            "docs/how-to/renew-what-runs-out.md"
+        )
     operator = replace(there, etc=found.state)
     files.write(files.render(found.inventory, None, operator, passwords, found.issued))
     if not signing_keys.read(out / "keys"):

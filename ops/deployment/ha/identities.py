@@ -11,6 +11,10 @@ from ops.servers.identity import Identity
 from ops.shared.errors import OperatorError
 
 OPERATOR = "operator"
+ALL_ISSUED = "issued.crt"
+"""The file beside ca.crt with every machine's certificate. No check runs on a gateway, so the hosts
+must know when its certificate expires.
+"""
 _SERVERS = {"etcd": "etcd", "postgres": "postgres", "redis": "redis"}
 """Maps each server program that needs the host's TLS key to the system user that it runs as."""
 
@@ -52,7 +56,10 @@ def render(inventory: Inventory, host: Host | None, place: Place, issued: Path) 
             f"The certificate {own.path} does not exist. Create it with `saferoute ha up` or "
             "`saferoute ha render`."
         )
-    return dict(_files(own, place, _readers(inventory, host, place)))
+    found = dict(_files(own, place, _readers(inventory, host, place)))
+    every = [Certificate(issued, name) for name in _names(inventory)]
+    texts = (each.path.read_text() for each in every if each.exists)
+    return found | {place.etc / "tls" / ALL_ISSUED: File("".join(texts))}
 
 
 def _files(own: Certificate, place: Place, readers: dict[str, str]) -> Iterator[tuple[Path, File]]:

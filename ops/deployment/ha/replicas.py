@@ -24,6 +24,11 @@ def names() -> dict[str, str]:
     return {f"{member.host}:{member.port}": member.name for member in _patroni().members()}
 
 
+def has_leader() -> bool:
+    """Return whether Patroni answers and names a running primary."""
+    return _patroni().primary() is not None
+
+
 def judge(found: list[ServerStatus]) -> None:
     """Add each problem that Patroni reports to the matching server's status in `found`."""
     members = _patroni().members()

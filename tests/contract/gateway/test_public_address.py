@@ -34,6 +34,7 @@ def site(days: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     ("days", "key", "level", "said"),
     [
         (60, "ours", "ok", "the certificate is valid until"),
+        (29, "ours", "warning", "in 29 days: renew it"),
         (5, "ours", "problem", "in 5 days: renew it"),
         (-1, "ours", "problem", "certificate has expired"),
         (60, "other", "problem", "is another Safe Route"),
