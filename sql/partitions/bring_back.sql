@@ -21,6 +21,7 @@ begin
             -- that its archived version is still current, and we would restore the outdated version.
             perform pg_advisory_xact_lock(hashtext('saferoute import'));
             superseded := core.remove_superseded_crimes(p_table);
+            perform core.protect_trafficking(p_table);
         end if;
         execute format('lock table %s in share update exclusive mode', v_archive.parent);
         select p.period into stands_as from core.periods(v_archive.parent) as p where p.lower_bound = v_archive.lower_bound;

@@ -122,6 +122,19 @@ def test_a_restore_skips_crimes_that_were_corrected_or_withdrawn_after_archiving
     assert bring_back(owner, crimes).superseded == 0
 
 
+def test_trafficking_in_an_old_archive_comes_back_protected(
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+) -> None:
+    db.execute(
+        "update core.crime_data set category = 'other', published_category = 'HUMAN TRAFFICKING'"
+        " where source_id = '5-1'"
+    )
+    retire(owner, crimes)
+    bring_back(owner, crimes)
+    query = "select category, time_precision from analytics.crimes where category !~ '^small'"
+    assert db.execute(query).fetchall() == [("human trafficking", "day")]
+
+
 def test_a_restore_merges_archived_crimes_into_a_recreated_month(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:

@@ -57,7 +57,8 @@ def set_rule(
     """Set how exactly the crimes of a source or a category are shown.
 
     If several rules match a crime, a rule that names both a source and a category takes precedence.
-    Without such a rule, the least precise of the matching rules applies.
+    Without such a rule, the least precise of the matching rules applies. A rule for
+    'sexual offence' also matches 'human trafficking'.
     """
     category = category.strip().lower()
     if not source.strip():

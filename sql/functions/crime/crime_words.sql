@@ -28,6 +28,7 @@ declare
         "stab": "stabbing", "stabbed": "stabbing",
         "larceny": "theft", "larcenie": "theft", "steal": "theft", "stealing": "theft", "stole": "theft", "stolen": "theft",
         "threaten": "threat", "threatening": "threat",
+        "trafficing": "trafficking", "trafficked": "trafficking", "traffick": "trafficking", "traficking": "trafficking",
         "auto": "vehicle", "automobile": "vehicle", "car": "vehicle", "motorcycle": "vehicle", "truck": "vehicle", "veh": "vehicle",
         "firearm": "weapon", "gun": "weapon", "handgun": "weapon", "knife": "weapon", "knive": "weapon", "wpn": "weapon"
     }';

@@ -12,19 +12,7 @@ select
     coalesce(date_trunc(coalesce(l.time_unit, case when p_time_precision = 'day' then 'day' end), p_occurred_at, p_time_zone), p_occurred_at),
     case when l.time_unit is null or p_time_precision = 'month' then p_time_precision else l.time_unit end
 from (select) as crime
-left join lateral (
-    select strictest.* from (
-        select v.*
-        from core.crime_precision as r
-        inner join core.precision_levels as v on v.level = r.level
-        where r.category in ('*', p_category) and (r.source in ('*', p_source) or starts_with(p_source, r.source || '/'))
-        order by r.source <> '*' and r.category <> '*' desc, v.coarseness desc
-        limit 1
-    ) as strictest
-    -- No rule names most crimes. OFFSET makes PostgreSQL test this first, so that it skips the join and the sort for them.
-    where array['*', p_category] && array(select r.category from core.crime_precision as r)
-    offset 0
-) as l on true
+left join lateral core.precision_level(p_source, p_category) as l on true
 $$;
 
 comment on function core.shown_crime(text, text, geometry, timestamptz, text, text) is

@@ -9,6 +9,7 @@ comment on column core.crime_category_names.published_name is 'The name, trimmed
 insert into core.crime_categories (category, severity, offence_class, is_street_violence) values
 ('homicide', 10, 'violence', true),
 ('sexual offence', 9, 'violence', true),
+('human trafficking', 9, 'violence', false),
 ('armed assault', 8, 'violence', true),
 ('kidnapping', 8, 'violence', true),
 ('violence or sexual offence', 7, 'violence', true),
@@ -82,5 +83,7 @@ insert into core.crime_category_names (published_name, category) values
 ('23g', 'theft from a vehicle'),
 ('23h', 'theft'),
 ('35a', 'drugs'),
-('35b', 'drugs')
+('35b', 'drugs'),
+('64a', 'human trafficking'),
+('64b', 'human trafficking')
 on conflict (published_name) do nothing;

@@ -56,6 +56,19 @@ insert into core.crime_category_words (words, category) values
 ('libertad sexual', 'sexual offence'),
 ('acceso carnal', 'sexual offence'),
 ('privacion libertad', 'kidnapping'),
+('trata', 'human trafficking'),
+('trafico personas', 'human trafficking'),
+('trafico humanos', 'human trafficking'),
+('trafico menores', 'human trafficking'),
+('esclavitud', 'human trafficking'),
+('explotacion laboral', 'human trafficking'),
+('prostitucion forzada', 'human trafficking'),
+('trabajo forzado', 'human trafficking'),
+('trabajo forzoso', 'human trafficking'),
+('accidente trafico personas', 'other'),
+('accidente trafico menores', 'other'),
+('trafico drogas personas', 'drugs'),
+('trafico drogas menores', 'drugs'),
 
 -- Portuguese
 ('furto com violencia', 'robbery'),
@@ -67,6 +80,10 @@ insert into core.crime_category_words (words, category) values
 ('carcere privado', 'kidnapping'),
 ('liberdade sexual', 'sexual offence'),
 ('dignidade sexual', 'sexual offence'),
+('trafico criancas', 'human trafficking'),
+('trafico mulheres', 'human trafficking'),
+('escravidao', 'human trafficking'),
+('escravo', 'human trafficking'),
 
 -- French
 ('viol sur', 'sexual offence'),
@@ -87,6 +104,12 @@ insert into core.crime_category_words (words, category) values
 ('agression armee', 'armed assault'),
 ('violences physiques', 'assault'),
 ('violences volontaires', 'assault'),
+('traite humains', 'human trafficking'),
+('traite personnes', 'human trafficking'),
+('traite mineurs', 'human trafficking'),
+('trafic humains', 'human trafficking'),
+('esclavage', 'human trafficking'),
+('travail force', 'human trafficking'),
 
 -- German
 ('sexuelle nötigung', 'sexual offence'),
@@ -97,8 +120,17 @@ insert into core.crime_category_words (words, category) values
 ('straftaten gegen leben', 'homicide'),
 ('körperverletzung todesfolge', 'homicide'),
 ('diebstahl aus kfz', 'theft from a vehicle'),
+('menschenhandel', 'human trafficking'),
+('kinderhandel', 'human trafficking'),
+('zwangsarbeit', 'human trafficking'),
+('zwangsprostitution', 'human trafficking'),
+('ausbeutung arbeitskraft', 'human trafficking'),
 
 -- Hindi
+('मानव तस्करी', 'human trafficking'),
+('बाल तस्करी', 'human trafficking'),
+('दुर्व्यापार', 'human trafficking'),
+('बंधुआ', 'human trafficking'),
 ('वाहन से चोरी', 'theft from a vehicle'),
 ('घर में चोरी', 'burglary'),
 ('जानलेवा हमला', 'armed assault')

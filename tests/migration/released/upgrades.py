@@ -9,6 +9,8 @@ from tests.support.postgres import Primary
 
 CHANGED = {
     # Columns that a migration changes on purpose.
+    "core.alert_groups": {"draw"},
+    "core.crime_category_words": {"category"},
     "core.crime_coverage": {"covered_period", "area"},
     # Risk at the edge of the crime data's area becomes unknown, which changes the scale of all risk
     # values.
