@@ -77,6 +77,7 @@ wanted() {
     echo "postgresql-$2-pgtap" "postgresql-$2-plpgsql-check" faketime nftables
     [ "$1" != test ] || lacks_chromium || echo chromium chromium-headless-shell # for the browser tests
     [ "$1" != test ] || echo prometheus qemu-user # promtool; emulation of old processors
+    [ "$1" != test ] || echo gdal-bin # ogr2ogr, with which analysts export views
     [ "$1" != test ] || echo git # for the tests of migrations and of the wheel
     # npm builds the TypeScript client. A Node.js that is not Debian's already includes it.
     [ "$1" != test ] || command -v npm >/dev/null || echo npm

@@ -49,6 +49,11 @@ select 'test', city_id, st_multi(walkable_bounds), 'given',
     '{[2016-01-01 00:00+00, 2016-04-01 00:00+00)}'
 from core.cities
 """
+WARD = """
+insert into core.areas (city_id, layer, name, geom)
+select city_id, 'wards', 'Centre', st_multi(st_expand(st_centroid(walkable_bounds), 0.01))
+from core.cities
+"""
 CRIMES = """
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
@@ -76,6 +81,10 @@ def analysed(primary: Primary, demo: NoopExecutor) -> Iterator[str]:
             for month in ("2016-01-01", "2016-02-01", "2016-03-01"):
                 db.execute("select core.make_period('core.crime_data', %s::timestamptz)", [month])
             db.execute(CRIMES)
+            db.execute(WARD)
+            db.execute(
+                "select core.group_alerts(date_trunc('month', now() - interval '40 d')::date)"
+            )
             # Add a street name that a spreadsheet would run as a formula. Anyone can enter such a
             # name in OpenStreetMap.
             db.execute("update core.road_edges set name = '=1+1' where edge_id % 100 = 1")

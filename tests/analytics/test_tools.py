@@ -1,8 +1,11 @@
-"""The queries in the dashboards, the notebook and the QGIS project work on the current schema."""
+"""The dashboards, the notebook, the QGIS project and ogr2ogr work on the current schema."""
 
 import json
 import re
+import sqlite3
+import subprocess
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -93,3 +96,23 @@ def test_layers_of_the_qgis_project_exist(analyst: psycopg.Connection) -> None:
     assert len(layers) >= 4
     for key, table, geometry in layers:
         analyst.execute(f"select {key}, {geometry} from analytics.{table} limit 0")
+
+
+def test_ogr2ogr_exports_each_view_with_a_geometry(analyst, tmp_path: Path) -> None:
+    views = analyst.execute(
+        """select table_name::text from information_schema.columns
+        where table_schema = 'analytics' and udt_name = 'geometry'"""
+    ).fetchall()
+    assert len(views) >= 10
+    at = analyst.info
+    source = f"PG:host={at.host} port={at.port} dbname={at.dbname} user=analyst password={PASSWORD}"
+    for (view,) in views:
+        path = tmp_path / f"{view}.gpkg"
+        done = subprocess.run(
+            ["ogr2ogr", path, source, view], capture_output=True, text=True, check=False
+        )
+        assert (done.returncode, done.stderr) == (0, ""), f"{view}: {done.stderr}"
+        count = f"select count(geom) from {view}"
+        with closing(sqlite3.connect(path)) as file:
+            assert file.execute(count).fetchone() == analyst.execute(count).fetchone() != (0,), view
+            assert file.execute("select srs_id from gpkg_contents").fetchall() == [(4326,)], view
