@@ -14,7 +14,9 @@ from (
     select k.lower_bound
     from core.known_periods as k
     where k.parent = p_parent
-        and not exists (select from core.periods(p_parent) as p where p.period = k.period)
+        and not exists (
+            select from pg_catalog.pg_inherits as i where i.inhrelid = k.period and i.inhparent = p_parent and not i.inhdetachpending
+        )
 ) as absent
 $$;
 

@@ -68,6 +68,8 @@ def export(
     with _new_file(file) as target, bar(f"Exporting {view} (rows)") as advance:
         rows = write(conninfo, wanted, target, advance)
     print(f"{file}: {rows:,} rows of {view}")
+    if not rows:
+        typer.echo("No rows may mean no data. The view sources shows what is covered.", err=True)
 
 
 def analysts_conninfo() -> str:

@@ -5,7 +5,7 @@ set search_path = core, public, pg_temp
 rows 36
 as $$
 with area as materialized (
-    select a.geom, c.time_zone, core.city_data_period(c.city_id) as period
+    select a.geom, c.time_zone
     from core.areas as a inner join core.cities as c on c.city_id = a.city_id
     where a.area_id = p_area_id
 ),
@@ -17,14 +17,11 @@ months as materialized (
         select count(*) from generate_series(p.since + interval '12 hours', p.until, interval '1 day') as d (noon) where f.period @> d.noon
     )::integer as days
     from area as a
-    -- A source may use another time zone than its city, so a few hours of a month do not count.
-    cross join generate_series(
-        date_trunc('month', (lower(a.period) + interval '12 hours') at time zone a.time_zone),
-        (upper(a.period) - interval '12 hours') at time zone a.time_zone, interval '1 month'
-    ) as m (first_day)
+    cross join (select d.month::timestamp from analytics.crime_months() as d (month)) as m (first_day)
     cross join lateral (select m.first_day at time zone a.time_zone, (m.first_day + interval '1 month') at time zone a.time_zone) as p (since, until)
     cross join lateral (
         select coalesce(array_agg(s.nth order by s.nth), '{}'), range_agg(s.period) from sources as s
+        -- A source may use another time zone than its city, so a few hours of a month do not count.
         where s.period && tstzrange(p.since + interval '15 hours', p.until - interval '15 hours')
     ) as f (sources, period)
 ),
@@ -46,5 +43,5 @@ cross join area as a
 $$;
 
 comment on function analytics.area_months(integer) is
-'Returns what is known of an area in each month of its city''s data, for crimes_by_area_month.';
+'Returns what is known of an area in each of crime_months, for crimes_by_area_month.';
 grant execute on function analytics.area_months(integer) to analyst;

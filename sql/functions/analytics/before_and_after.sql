@@ -62,6 +62,14 @@ begin
     high := ceil(change + v_margin);
     warning := nullif(concat_ws(
         ' ',
+        (
+            select string_agg(format(
+                'The data cover %s %% of the %s, on %s of %s days.', round(100 * c.covered_share), a.name, c.covered_days, c.days
+            ), ' ')
+            from (values ('area', v_area), ('control area', v_control)) as a (name, geom)
+            cross join lateral core.area_coverage(a.geom, (lower(v_period) at time zone v_zone)::date, (upper(v_period) at time zone v_zone)::date) as c
+            where c.covered_share < 1 or c.covered_days < c.days
+        ),
         case when least(area_before, control_before) < 25 then 'There are too few crimes for the interval to be reliable.' end,
         case when greatest(area_before, control_before) > 1.5 * least(area_before, control_before)
             then 'The areas had very different numbers of crimes, so a general trend looks like an effect.' end,

@@ -1,6 +1,6 @@
 create or replace function analytics.crime_classes_of_month(p_month date)
 returns table (city text, offence_class text, crimes bigint, is_published boolean)
-language sql stable strict parallel safe security definer
+language sql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
 rows 50
 as $$
@@ -21,27 +21,19 @@ sums as (
     from groups as g
     group by g.city, g.offence_class
 ),
-covered as (
-    select v.city_id, bool_or(v.covered_period && m.period) as is_published
-    from core.crime_coverage as v
-    inner join core.cities as c on c.city_id = v.city_id
-    cross join lateral date_trunc('month', p_month::timestamp) as f (first_day)
-    -- Leave out the month's first and last day when testing whether a source covers it. A source may use a different
-    -- time zone from its city, so its data for an adjacent month can reach a few hours into this one.
-    cross join lateral tstzrange(
-        (f.first_day + interval '1 day') at time zone c.time_zone, (f.first_day + interval '1 month -1 day') at time zone c.time_zone
-    ) as m (period)
-    where v.source <> 'people'
-    group by v.city_id, m.period
-    having range_merge(range_agg(v.covered_period)) && m.period
+covered as materialized (
+    select c.name, v.covered_share > 0 as is_published
+    from core.cities as c
+    cross join date_trunc('month', p_month::timestamp) as m (first_day)
+    cross join lateral core.area_coverage(c.walkable_bounds, m.first_day::date, (m.first_day + interval '1 month')::date) as v
 )
-select c.name, o.offence_class, case when v.is_published then coalesce(s.crimes, 0)::bigint end, v.is_published
+select v.name, o.offence_class, core.known_count(s.crimes::bigint, v.is_published), v.is_published
 from covered as v
-inner join core.cities as c on c.city_id = v.city_id
 cross join (select distinct k.offence_class from core.crime_categories as k) as o
-left join sums as s on s.city = c.name and s.offence_class = o.offence_class
+left join sums as s on s.city = v.name and s.offence_class = o.offence_class
+order by v.name, o.offence_class
 $$;
 
 comment on function analytics.crime_classes_of_month(date) is
-'Returns the rows of crimes_by_class_month for the month that contains the given day. There is a row for every offence class in each city whose range of data overlaps that month. crimes is null if no police force has published that month for the city.';
+'Returns the rows of crimes_by_class_month for the month that contains the given day. There is a row for every offence class in each city. crimes is null instead of zero if no police force has published that month for the city.';
 grant execute on function analytics.crime_classes_of_month(date) to analyst;

@@ -18,54 +18,53 @@ begin
     from (select c.time_zone from core.cities as c union select 'UTC') as t (zone);
     return query
     with zones as (
-        -- Use the calendar of the source's city. A London crime known only as "June" is stored at the first moment of
-        -- June, which is still May in UTC.
-        select distinct on (v.source)
-            v.source,
-            v_first at time zone c.time_zone as begins_at,
-            v_next at time zone c.time_zone as ends_at
+        -- A crime outside all cities has the calendar of its source's city. A crime known only as "June" is stored at
+        -- the first moment of June, which may still be May in UTC.
+        select distinct on (v.source) v.source, c.time_zone
         from core.crime_coverage as v
         inner join core.cities as c on c.city_id = v.city_id
         order by v.source, v.city_id
     ),
-    groups as (
-        select
-            st_geohash(s.geom, p_cell_length) collate "C" as cell,
-            d.category,
-            count(*) filter (where not s.is_hidden) as public_crimes,
-            count(*) filter (where s.is_hidden) as hidden_crimes
+    crimes as materialized (
+        select st_geohash(s.geom, p_cell_length) collate "C" as cell, d.category, d.source, d.occurred_at, s.is_hidden, s.geom
         from core.crime_data as d
-        left join zones as z on z.source = d.source
         -- core.shown_crime needs a time zone only to coarsen the time, which is not used here, so any zone will do. The
         -- filters below can use the stored time, because coarsening never moves a crime to another month.
         cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, 'UTC') as s
         where d.occurred_at >= v_since
             and d.occurred_at < v_until
-            and d.occurred_at >= coalesce(z.begins_at, v_first at time zone 'UTC')
-            and d.occurred_at < coalesce(z.ends_at, v_next at time zone 'UTC')
             -- Exclude incidents reported by users. One person may have reported a whole group, and the reports
             -- disappear when that person is erased.
             and d.source <> 'people'
-        group by 1, 2
     ),
     cells as materialized (
-        select
-            b.cell,
-            x.box,
-            (
-                select c.name
-                from core.cities as c
-                where c.walkable_bounds && x.box
-                order by st_area(c.walkable_bounds), c.city_id
-                limit 1
-            ) as city
-        from (select distinct g.cell from groups as g) as b
+        select b.cell, c.city_id, not st_covers(c.walkable_bounds, x.box) as is_on_border
+        from (select distinct k.cell from crimes as k) as b
         cross join lateral core.geohash_box(b.cell) as x (box)
+        left join lateral core.city_of_place(x.box) as p on true
+        left join core.cities as c on c.city_id = p.city_id
+    ),
+    placed as materialized (
+        -- The hidden crimes of a cell stay together. A border could cut off a sliver of the cell, and the city's total
+        -- would then show that they happened there.
+        select k.cell, k.category, k.source, k.occurred_at, k.is_hidden, case
+            when b.is_on_border and not k.is_hidden then (select p.city_id from core.city_of_place(k.geom) as p) else b.city_id
+        end as city_id
+        -- A full join cannot be a nested loop, which the planner would choose for rows without statistics.
+        from crimes as k full join cells as b on b.cell = k.cell
     )
-    select b.city, g.cell collate "default", g.category, g.public_crimes, g.hidden_crimes, b.box
-    from groups as g inner join cells as b on b.cell = g.cell;
+    select
+        c.name, k.cell collate "default", k.category,
+        count(*) filter (where not k.is_hidden), count(*) filter (where k.is_hidden), core.geohash_box(k.cell)
+    from placed as k
+    left join core.cities as c on c.city_id = k.city_id
+    left join zones as z on z.source = k.source
+    where date_trunc(p_unit, k.occurred_at at time zone coalesce(c.time_zone, z.time_zone, 'UTC')) = v_first
+    group by c.name, k.cell, k.category
+    -- The order in which groups are found would reveal something of the stored rows.
+    order by k.cell, k.category, c.name;
 end
 $$;
 
 comment on function core.crime_groups(date, text, integer) is
-'Counts the police-reported crimes of the month or year (p_unit) that contains p_day, by category and by the geohash of their displayed position. The column hidden_crimes counts the crimes that must not be shown individually (see core.shown_crime). It includes groups that are too small to publish, so it must never reach analysts unfiltered. The function reads the partitions of that month or year, and also the adjacent partitions if a city''s time zone is not UTC.';
+'Counts the police-reported crimes of the month or year (p_unit) that contains p_day, by category and by the city and geohash of their displayed position. The column hidden_crimes counts the crimes that must not be shown individually (see core.shown_crime). It includes groups that are too small to publish, so it must never reach analysts unfiltered. The function reads the partitions of that month or year, and also the adjacent partitions if a city''s time zone is not UTC.';

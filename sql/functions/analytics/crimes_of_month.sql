@@ -2,10 +2,15 @@
 -- and would reveal the size of suppressed groups. For a function it only shows the rows returned.
 create or replace function analytics.crimes_of_month(p_month date)
 returns table (city text, cell text, category text, crimes bigint, geom geometry)
-language sql stable strict parallel safe security definer
+language sql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
 rows 200
 as $$
+select core.warn_of_gaps(
+    (select st_union(c.walkable_bounds) from core.cities as c), 'the imported cities', m.first_day::date, (m.first_day + interval '1 month')::date
+)
+from date_trunc('month', p_month::timestamp) as m (first_day);
+
 select g.city, g.cell, g.category, n.crimes, g.geom
 from core.crime_groups(p_month, 'month', 5) as g
 cross join lateral (
@@ -15,5 +20,5 @@ where n.crimes > 0
 $$;
 
 comment on function analytics.crimes_of_month(date) is
-'Returns the rows of crimes_by_cell_month for the month that contains the given day.';
+'Returns the rows of crimes_by_cell_month for the month that contains the given day. It warns of gaps in the data.';
 grant execute on function analytics.crimes_of_month(date) to analyst;

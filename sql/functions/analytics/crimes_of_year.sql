@@ -1,14 +1,18 @@
 create or replace function analytics.crimes_of_year(p_year integer)
 returns table (city text, cell text, category text, crimes bigint, geom geometry)
-language sql stable strict parallel safe security definer
+language sql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
 rows 1000
 as $$
+select core.warn_of_gaps(
+    (select st_union(c.walkable_bounds) from core.cities as c), 'the imported cities', make_date(p_year, 1, 1), make_date(p_year + 1, 1, 1)
+);
+
 select g.city, g.cell, g.category, g.public_crimes, g.geom
 from core.crime_groups(make_date(p_year, 1, 1), 'year', 6) as g
 where g.public_crimes > 0
 $$;
 
 comment on function analytics.crimes_of_year(integer) is
-'Returns the rows of crimes_by_cell_year for one year.';
+'Returns the rows of crimes_by_cell_year for one year. It warns of gaps in the data.';
 grant execute on function analytics.crimes_of_year(integer) to analyst;

@@ -11,12 +11,7 @@ with alerts as (
         core.shown_seconds(extract(epoch from a.acknowledged_at - a.due_at)::float8) as answered,
         core.shown_seconds(extract(epoch from a.ended_at - a.due_at)::float8) as ended
     from core.alerts as a
-    cross join lateral (
-        select t.city_id from core.cities as t
-        where t.walkable_bounds && a.geom
-        order by st_area(t.walkable_bounds), t.city_id
-        limit 1
-    ) as c
+    cross join lateral core.city_of_place(a.geom) as c
     left join lateral (
         select min(d.sent_at) as told_at from core.alert_deliveries as d where d.alert_id = a.alert_id and d.kind = 'alert'
     ) as d on true

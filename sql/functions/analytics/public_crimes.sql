@@ -32,13 +32,9 @@ begin
         and d.source <> 'people' and not s.is_hidden
         and s.occurred_at >= p_since and s.occurred_at < p_until and s.geom && v_reach
         and (p_area is null or st_intersects(p_area, s.geom))
-        and (v_is_alone or p_city.city_id = (
-            select c.city_id from core.cities as c where core.public_reach(c) && s.geom
-            order by c.walkable_bounds && s.geom desc, st_area(c.walkable_bounds), c.city_id
-            limit 1
-        ));
+        and (v_is_alone or p_city.city_id = (select c.city_id from core.city_of_place(s.geom) as c));
 end
 $$;
 
 comment on function core.public_crimes(core.cities, geometry, timestamptz, timestamptz) is
-'Returns a city''s police-reported crimes in [p_since, p_until) as core.shown_crime shows them, within p_area (EPSG:4326) unless that is null. Where cities overlap, a crime belongs to the smallest. The order of the rows follows their stored times, so sort them before an analyst sees them.';
+'Returns a city''s police-reported crimes in [p_since, p_until) as core.shown_crime shows them, within p_area (EPSG:4326) unless that is null. core.city_of_place decides to which city a crime belongs. The order of the rows follows their stored times, so sort them before an analyst sees them.';

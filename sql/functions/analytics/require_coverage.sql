@@ -14,7 +14,12 @@ begin
         string_agg(s.source, ', ' order by s.source) filter (where s.period && v_needed and not s.period @> v_needed) as partial,
         array_agg(s.source) filter (where s.period @> v_needed) as sources
     into v_found
-    from core.area_sources(p_area) as s;
+    -- A month that has lost only some of its crimes is no error. The caller warns of it.
+    from (
+        select a.source, a.part, a.period + a.published * p.attached as period
+        from core.area_sources(p_area) as a
+        cross join (select range_agg(tstzrange(b.lower_bound, b.upper_bound)) from core.periods('core.crime_data') as b) as p (attached)
+    ) as s;
     if v_found.whole_time < 0.5 then
         raise exception using errcode = 'invalid_parameter_value',
             message = format('The crime data do not cover the %s for the whole time from %s to %s', p_name, lower(p_period)::date, upper(p_period)::date),

@@ -10,12 +10,12 @@ select
     k.offence_class,
     p.geom::geometry (point, 4326) as geom
 from core.cities as c
-cross join analytics.crime_months() as m (month)
+cross join core.queried_months as m
 cross join lateral analytics.crimes_of_city(c.name, m.month) with ordinality as p (occurred_at, time_precision, category, geom, nth)
 left join core.crime_categories as k on p.category = k.category;
-comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. Filters on month and city read only those partitions. All other filters are applied afterwards, so use the function crimes_in for a polygon.';
+comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. The other views give the same totals, except that crimes_by_cell_month and crimes_by_class_month add the hidden crimes that anonymity allows. A place or time without data has no rows, and brings a warning. Filters on month and city read only those partitions. All other filters are applied afterwards, so use the function crimes_in for a polygon.';
 comment on column analytics.crimes.id is 'A unique key. It changes when crimes are imported.';
-comment on column analytics.crimes.city is 'The imported city, or the smallest if there are several.';
+comment on column analytics.crimes.city is 'The city of the place: the smallest whose map (a rectangle) includes it, or else the smallest within 5 km.';
 comment on column analytics.crimes.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes.occurred_at is 'When the crime happened, or the start of its day or month.';
 comment on column analytics.crimes.local_time is 'The same moment on the city''s clocks.';
@@ -55,27 +55,29 @@ select
     w.why_empty,
     a.geom
 from analytics.areas as a
+inner join core.crime_spans as s on a.city = s.city
 cross join lateral analytics.area_months(a.id) as m
-cross join lateral analytics.crimes_of_area(a.id, m.month) as n
+cross join lateral analytics.area_counts(a.id, m.month, m.covered_share >= 0.1) as n
 cross join
     lateral (
         select
             case
-                when m.covered_share < 0.1 then 'No source covers this area in this month.'
                 when n.crimes > 0 then null
+                when m.covered_share < 0.1 then 'No source covers this area in this month.'
                 when n.category = any(m.hidden) then 'This category is hidden.'
                 when n.category <> all(m.shown) then 'No source here publishes this category.'
             end
-    ) as w (why_empty);
-comment on view analytics.crimes_by_area_month is 'The rows of the view crimes, counted by area, month and category. It has a row for every month from the first of the city''s data to the last. A zero means that nothing was reported, and null that there are no data. Filters on city, layer, area and month read only those crimes.';
+    ) as w (why_empty)
+where m.month between s.first_month and s.last_month or n.crimes is not null;
+comment on view analytics.crimes_by_area_month is 'The rows of the view crimes, counted by area, month and category. Areas that divide a city add up to its total there, because both views withhold hidden crimes for anonymity. It has a row for every month from the first of the city''s data to the last, and for crimes outside those months. A zero means that nothing was reported, and null that there are no data. Filters on city, layer, area and month read only those crimes.';
 comment on column analytics.crimes_by_area_month.id is 'A unique key made of area, month and category.';
-comment on column analytics.crimes_by_area_month.city is 'The imported city.';
+comment on column analytics.crimes_by_area_month.city is 'The city of the layer. An area is counted whole, even if it reaches into another imported city.';
 comment on column analytics.crimes_by_area_month.layer is 'The set to which the area belongs. Do not add up different layers.';
 comment on column analytics.crimes_by_area_month.area is 'The name of the area.';
 comment on column analytics.crimes_by_area_month.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes_by_area_month.category is 'One of core.crime_categories, the same for all publishers.';
 comment on column analytics.crimes_by_area_month.crimes is 'The number of crimes; null if there are no data.';
-comment on column analytics.crimes_by_area_month.covered_share is 'The share of the area that a source covers in this month, from 0 to 1. Below 0.1, crimes is null.';
+comment on column analytics.crimes_by_area_month.covered_share is 'The share of the area that a source covers in this month, from 0 to 1. Below 0.1, crimes is null instead of zero.';
 comment on column analytics.crimes_by_area_month.covered_days is 'The days of the month that a source covers. The newest month is often incomplete.';
 comment on column analytics.crimes_by_area_month.sources is 'The number of sources that cover the area in this month. A further source looks like a rise in crime.';
 comment on column analytics.crimes_by_area_month.why_empty is 'The reason why crimes is null; null if it has a value.';

@@ -62,7 +62,7 @@ inner join core.cities as c on a.city = c.name;
 comment on view analytics.alert_response_times is 'Alert response times by month and city. Drills, and alerts that were cancelled before anybody was notified, are excluded. Only each person''s first alert of the month in each city counts. A month appears once it has ended and has been counted. The view is k-anonymous in the same way as analytics.walks_by_cell.';
 comment on column analytics.alert_response_times.id is 'A unique key made of month and city.';
 comment on column analytics.alert_response_times.month is 'First day of the month, UTC.';
-comment on column analytics.alert_response_times.city is 'The city in which the alerts were raised, or the smallest if several overlap there.';
+comment on column analytics.alert_response_times.city is 'The city in which the alerts were raised, as in the view crimes.';
 comment on column analytics.alert_response_times.people is 'A lower bound on the number of distinct people who had an alert. It is a multiple of k, up to 2k - 2 below the true number.';
 comment on column analytics.alert_response_times.told_within_s is 'The approximate median time in seconds from the end of the countdown until the first message was sent to a contact. It is rounded up to 5, 10, 20 or 30 s, 1, 2, 5, 10, 20 or 30 min, or 1, 2, 6, 12 or 24 h, and is null if it is longer.';
 comment on column analytics.alert_response_times.answered_within_s is 'The approximate median time until a contact acknowledged the alert, measured and rounded like told_within_s.';
@@ -77,15 +77,37 @@ select
     g.city,
     g.offence_class,
     g.crimes,
-    case when not g.is_published then 'no police force has published this month here' end as why_empty
+    case when g.crimes is null then 'no police force has published this month here' end as why_empty,
+    g.covered_share,
+    g.covered_days
 from analytics.crime_months() as m (month)
-cross join lateral analytics.crime_classes_of_month(m.month) as g;
-comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class, from the first month of a city''s data to the last. Counts are exact, with one exception: analytics.crimes_by_cell_month omits small groups of hidden crimes (core.crime_precision), and this view includes their number rounded down to a multiple of k (analytics.smallest_group()). A filter on month reads only the partitions of those months.';
+cross join
+    lateral (
+        with covered as materialized (
+            select
+                c.name,
+                v.covered_share,
+                v.covered_days
+            from core.cities as c
+            cross join lateral analytics.coverage(c.walkable_bounds, m.month, (m.month + interval '1 month')::date) as v
+        )
+
+        select
+            n.*,
+            k.covered_share,
+            k.covered_days
+        from analytics.crime_classes_of_month(m.month) as n inner join covered as k on n.city = k.name
+    ) as g
+inner join core.crime_spans as s on g.city = s.city
+where m.month between s.first_month and s.last_month or g.crimes is not null;
+comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class. It has a row for every month from the first of a city''s data to the last, and for crimes outside those months. A city''s total is that of the view crimes, unless crimes are hidden (core.crime_precision). This view adds the groups that analytics.crimes_by_cell_month shows, and the other hidden crimes rounded down to a multiple of k (analytics.smallest_group()). The rest is withheld for anonymity. A filter on month reads only the partitions of those months.';
 comment on column analytics.crimes_by_class_month.id is 'A unique key made of month, city and class.';
 comment on column analytics.crimes_by_class_month.month is 'First day of the month, in the city''s time zone.';
-comment on column analytics.crimes_by_class_month.city is 'The imported city, or the smallest if several overlap.';
+comment on column analytics.crimes_by_class_month.city is 'The city of the crimes, as in the view crimes.';
 comment on column analytics.crimes_by_class_month.offence_class is 'violence, robbery, property, vehicle, disorder or other.';
-comment on column analytics.crimes_by_class_month.crimes is 'The number of crimes reported.';
+comment on column analytics.crimes_by_class_month.crimes is 'The number of crimes reported; null if the month has no data. A class that the police never publish is 0 in every month.';
+comment on column analytics.crimes_by_class_month.covered_share is 'The share of the city''s map that a source covers in this month, from 0 to 1.';
+comment on column analytics.crimes_by_class_month.covered_days is 'The days of the month that a source covers. It is 0 if the month was retired or has lost crimes.';
 comment on column analytics.crimes_by_class_month.why_empty is 'The reason why the column crimes is null; null if that column has a value.';
 
 create or replace view analytics.risk_by_street as
@@ -183,7 +205,7 @@ select
     (
         select count(*)
         from generate_series(p.first_month::timestamp, p.last_month::timestamp, interval '1 month') as m
-        where not v.covered_period @> ((m + interval '14 days') at time zone 'UTC')
+        where not (select v.covered_period - analytics.removed_months(c.time_zone)) @> ((m + interval '14 days') at time zone 'UTC')
     )::integer,
     (
         select max(l.loaded_at) from core.crime_loads as l
@@ -209,7 +231,7 @@ comment on column analytics.sources.city is 'The imported city.';
 comment on column analytics.sources.source is 'OpenStreetMap for streets. For crimes, it is the publisher and the police force.';
 comment on column analytics.sources.first_month is 'First day of the first month of crimes; null for streets.';
 comment on column analytics.sources.last_month is 'First day of the last month of crimes; null for streets.';
-comment on column analytics.sources.missing_months is 'The number of months between first_month and last_month that were not published or not loaded.';
+comment on column analytics.sources.missing_months is 'The number of months between first_month and last_month that were not published or not loaded, or have been retired or lost.';
 comment on column analytics.sources.loaded_at is 'When the source was last loaded.';
 comment on column analytics.sources.geom is 'The area that the source covers, EPSG:4326.';
 comment on column analytics.sources.credit is 'The credit, licence and notice to publish with figures from this source; null for crimes from a file.';

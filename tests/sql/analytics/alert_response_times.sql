@@ -1,5 +1,5 @@
 -- Response times of alerts, without revealing any individual.
-select plan(11);
+select plan(12);
 -- The figures of a month are computed again only until its alerts begin to expire.
 update core.retentions set kept_for = '10 years'
 where name = 'alerts';
@@ -80,6 +80,13 @@ select results_eq(
     $$select month, ended_within_s from analytics.alert_response_times where ended_within_s is not null$$,
     $$select pg_temp.month(1)::date, 86400$$, 'the newest month is counted again, so its figures include the alerts resolved since'
 );
+
+update core.alerts set geom = st_point(-76.98, 38.85, 4326);
+select core.count_alerts();
+select is((
+    select people from core.alert_groups
+    where month = pg_temp.month(1)::date
+), 30, 'alerts near the map count for its city, as crimes do');
 
 -- An erased person is removed from the figures.
 create temporary table before as
