@@ -4,10 +4,11 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_leaves constant text := (
-        select string_agg(format('select cell from %s', l.leaf), ' union all ')
+        select string_agg(format('select cell from %s', d.partdefid::regclass), ' union all ')
         from core.periods(p_parent) as p
-        cross join lateral core.leaves(p.period) as l
-        where l.lower_cell is null and pg_catalog.pg_relation_size(l.leaf) > 0
+        inner join pg_catalog.pg_partitioned_table as d on d.partrelid = p.period
+        -- CASE keeps the planner from measuring, and so locking, the partitions of other tables.
+        where case when d.partrelid = p.period then pg_catalog.pg_relation_size(d.partdefid) > 0 end
     );
     v_added bigint;
 begin

@@ -8,11 +8,11 @@ declare
     v_expected text [];
 begin
     for parent, period, lower_bound, v_default, v_expected in
-        select s.parent, p.period, p.lower_bound, l.leaf, case when p.upper_bound > now() then core.city_regions(s.parent) end
+        select s.parent, p.period, p.lower_bound, d.partdefid::regclass, case when p.upper_bound > now() then core.city_regions(s.parent) end
         from core.partition_sets as s
         cross join lateral core.periods(s.parent) as p
-        cross join lateral core.leaves(p.period) as l
-        where l.lower_cell is null and (p.upper_bound > now() or pg_catalog.pg_relation_size(l.leaf) > 0)
+        inner join pg_catalog.pg_partitioned_table as d on d.partrelid = p.period
+        where d.partdefid <> 0 and (p.upper_bound > now() or pg_catalog.pg_relation_size(d.partdefid) > 0)
         order by s.parent::text, p.lower_bound
     loop
         execute format(

@@ -42,8 +42,10 @@ begin
     perform core.reject_coarse_crimes(v_city, v_load) where not p_keeps_piles;
     perform core.reject_placeholder_crimes(v_load, p_keeps_piles);
     perform core.match_crimes();
+    perform core.follow_corrections(v_load);
     perform core.find_missing_crimes(v_city, v_load);
     perform core.keep_missing_crimes(v_load);
+    perform core.note_namesakes(v_load);
     perform core.leave_out_rows(v_load);
     return v_load;
 end

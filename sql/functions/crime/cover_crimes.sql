@@ -3,16 +3,20 @@ language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    insert into core.crime_coverage as v (source, city_id, area, area_method, covered_period)
+    insert into core.crime_coverage as v (source, city_id, area, area_method, covered_period, crimes_since_area)
     select
         f.source,
         p_city.city_id,
         coalesce(p_given, case
-            when o.area_method = 'given' then o.area
+            when o.area_method = 'given' or k.keeps_area then o.area
             else core.narrowed_coverage(p_city, f.source, st_union(array[o.area, core.reporting_area(f.source, p_city.utm_srid)]))
         end),
         case when p_given is null then coalesce(o.area_method, 'hull') else 'given' end,
-        core.join_periods(f.periods, p_time_zone)
+        core.join_periods(f.periods, p_time_zone),
+        case
+            when k.keeps_area then o.crimes_since_area + (select count(*) from core.crime_candidates as c where c.source = f.source and c.action = 'loaded')
+            else 0
+        end
     from (
         select m.source, range_agg(tstzrange(m.since at time zone p_time_zone, m.until at time zone p_time_zone)) as periods
         from (
@@ -38,13 +42,16 @@ begin
         group by m.source
     ) as f
     left join core.crime_coverage as o on o.source = f.source and o.city_id = p_city.city_id
+    cross join lateral core.keeps_covered_area(o) as k (keeps_area)
     on conflict (source, city_id) do update set
         area = excluded.area,
         area_method = excluded.area_method,
+        crimes_since_area = excluded.crimes_since_area,
         covered_period = core.join_periods(v.covered_period + excluded.covered_period, p_time_zone)
         -- Skip the update if the coverage would not change. Ignore a difference of less than about 100 square metres
         -- (1e-8 square degrees), which comes from rounding errors in the union of the areas.
         where not v.covered_period @> excluded.covered_period
+            or v.crimes_since_area <> excluded.crimes_since_area
             or (excluded.area_method = 'given' and not st_orderingequals(v.area, excluded.area))
             or (v.area_method = 'hull' and st_area(st_symdifference(excluded.area, v.area)) > 1e-8);
 end

@@ -5,25 +5,36 @@ set search_path = core, public, pg_temp
 -- takes quadratic time.
 set enable_nestloop = 'off'
 set enable_mergejoin = 'off'
+set jit = 'off'
 set work_mem = '64MB'
 as $$
 insert into core.crime_candidates (source, source_id, published_at, action, stood_at, stood_in)
-with covered as (
+with months as (
     select
         c.source,
-        array_agg(distinct date_trunc('month', c.published_at, p_load.time_zone)) as months,
-        min(c.published_at) as since,
-        max(c.published_at) as until
+        date_trunc('month', c.published_at, p_load.time_zone) as month,
+        min(min(c.published_at)) over (partition by c.source) as since,
+        max(max(c.published_at)) over (partition by c.source) as until
     from core.crime_candidates as c
-    where c.action <> 'rejected'
-    group by c.source
+    where c.action not in ('rejected', 'removed')
+    group by 1, 2
+),
+covered as materialized (
+    select k.*
+    from months as v
+    cross join lateral (
+        select s.source, s.source_id, s.published_at, s.occurred_at, s.cell
+        from core.crime_key as s
+        where s.source = v.source
+            and s.published_at between greatest(v.since, v.month) and least(v.until, v.month + interval '32 days')
+            and date_trunc('month', s.published_at, p_load.time_zone) = v.month
+        offset 0 -- OFFSET 0 makes the planner read each month by the index, instead of joining the whole table.
+    ) as k
 ),
 missing as materialized (
     select k.source, k.source_id, k.published_at, k.occurred_at, k.cell
-    from covered as v
-    inner join core.crime_key as k on k.source = v.source and k.published_at between v.since and v.until
-    where date_trunc('month', k.published_at, p_load.time_zone) = any(v.months)
-        and not exists (
+    from covered as k
+    where not exists (
             select from core.crime_candidates as c
             where c.source = k.source and c.source_id = k.source_id and c.action <> 'rejected'
         )

@@ -6,28 +6,38 @@ set plan_cache_mode = 'force_custom_plan'
 -- takes quadratic time.
 set enable_nestloop = 'off'
 set enable_mergejoin = 'off'
+set jit = 'off'
 set work_mem = '64MB'
 as $$
 declare
-    v_since timestamptz;
-    v_until timestamptz;
+    -- A file of changes that is imported twice repeats stored crimes too, but that does not make it a whole file.
+    v_is_repeated constant boolean := p_load.file_digest is not distinct from (
+        select l.file_digest from core.crime_loads as l
+        where l.city_id = p_load.city_id and l.publisher = p_load.publisher order by l.load_id desc limit 1
+    );
 begin
-    select min(c.stood_at), max(c.stood_at) into v_since, v_until
-    from core.crime_candidates as c where c.action = 'removed';
-    if v_since is null then
+    if not exists (select from core.crime_candidates as c where c.action = 'removed' and c.reason is null) then
         return;
     end if;
 
-    with missing as (
+    with stored as materialized (
+        select d.*
+        from (
+            select array_agg(distinct c.stood_in) as cells, min(c.stood_at) as since, max(c.stood_at) as until
+            from core.crime_candidates as c where c.action = 'removed' group by date_trunc('month', c.stood_at, 'UTC')
+        ) as m
+        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+    ),
+    missing as (
         select
-            d.source, d.source_id, regexp_replace(d.source_id, '@[^@]*$', '') as id,
+            d.source, d.source_id, core.publishers_id(d.source_id) as id, st_geohash(d.geom, 8) as spot,
             c.published_at, d.cell, lower(d.published_category) as kind,
             date_trunc('minute', d.occurred_at) as minute,
             case when d.time_precision <> 'exact' then st_geohash(d.geom, 8) else d.cell end as place
         from core.crime_candidates as c
-        inner join core.crime_data as d
+        inner join stored as d
             on d.cell = c.stood_in and d.occurred_at = c.stood_at and d.source = c.source and d.source_id = c.source_id
-        where c.action = 'removed' and d.occurred_at between v_since and v_until
+        where c.action = 'removed' and c.reason is null
     ),
     -- Count a crime as present if the file has it under another id, for example after a spreadsheet has reformatted the
     -- ids.
@@ -39,28 +49,37 @@ begin
         from core.crime_candidates as c
         where c.action = 'loaded'
     ),
-    -- Also count it as present if the file has its id in another month, as happens after the date order or the time
-    -- zone was corrected.
+    -- Also count it as present if the file has its id at the same spot, as happens after the date order was corrected,
+    -- or in a rejected row.
     moved as (
-        select distinct c.source, regexp_replace(c.source_id, '@[^@]*$', '') as id
+        select c.source, core.publishers_id(c.source_id) as id, array_agg(st_geohash(c.geom, 8)) as spots, bool_or(c.action = 'rejected') as is_rejected
         from core.crime_candidates as c
         where c.action in ('loaded', 'rejected')
+        group by 1, 2
     ),
     standing as (
         select
             m.source, m.source_id, m.published_at, m.cell, m.kind,
-            r.source is not null or o.source is not null as is_held
+            (r.source is not null or o.is_rejected or m.spot = any(o.spots)) is true as is_held,
+            r.source is not null as is_unchanged
         from missing as m
         left join renamed as r using (source, kind, minute, place)
         left join moved as o using (source, id)
         union all
-        select c.source, c.source_id, c.published_at, c.cell, lower(c.published_category), true
+        select c.source, c.source_id, c.published_at, c.cell, lower(c.published_category), true, c.action = 'unchanged'
         from core.crime_candidates as c
         where c.action in ('replaced', 'unchanged')
     ),
+    -- A file may have some months whole and only the changes of others, so the two groups are counted apart.
+    grouped as (
+        select s.*, bool_or(s.is_unchanged) over of_month and avg(s.is_held::integer) over of_month > 0.5 as is_month_whole
+        from standing as s
+        window of_month as (partition by s.source, date_trunc('month', s.published_at, p_load.time_zone))
+    ),
     counted as (
         select
-            s.source, s.source_id,
+            s.source, s.source_id, s.is_held,
+            bool_or(s.is_unchanged) over around and not v_is_repeated as repeats_crimes,
             s.published_at between
                 min(s.published_at) filter (where s.is_held) over of_source
                 and max(s.published_at) filter (where s.is_held) over of_source as is_between,
@@ -70,11 +89,11 @@ begin
             count(*) filter (where not s.is_held) over of_kind as missing_of_kind,
             count(*) filter (where s.is_held) over of_place as held_of_place,
             count(*) filter (where not s.is_held) over of_place as missing_of_place
-        from standing as s
+        from grouped as s
         window
             of_source as (partition by s.source),
-            of_kind as (partition by s.source, s.kind),
-            of_place as (partition by s.source, s.cell),
+            of_kind as (partition by s.source, s.is_month_whole, s.kind),
+            of_place as (partition by s.source, s.is_month_whole, s.cell),
             around as (
                 partition by s.source, date_trunc('month', s.published_at, p_load.time_zone)
                 order by s.published_at, s.source_id rows between 10 preceding and 10 following
@@ -85,6 +104,7 @@ begin
     where c.action = 'removed' and c.source = n.source and c.source_id = n.source_id
         and not coalesce(
             n.is_between
+            and (n.is_held or n.repeats_crimes or n.held_around >= 10)
             and n.held_around >= 2 * n.missing_around
             and (n.missing_of_kind <= 2 or n.held_of_kind >= 9 * n.missing_of_kind)
             and (n.missing_of_place <= 2 or n.held_of_place >= 9 * n.missing_of_place),
@@ -99,4 +119,4 @@ end
 $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
-'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. The function adds a note to the import summary that says how many crimes were kept.';
+'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A superseded crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';

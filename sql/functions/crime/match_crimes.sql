@@ -6,19 +6,26 @@ set plan_cache_mode = 'force_custom_plan'
 -- quadratic join. Nested loops took 9 minutes for 45,808 rows, and a merge join on source alone never finished.
 set enable_nestloop = 'off'
 set enable_mergejoin = 'off'
+set jit = 'off'
 set work_mem = '64MB'
 as $$
 declare
     v_few constant record := core.few_candidate_keys();
-    v_since timestamptz;
-    v_until timestamptz;
 begin
-    -- Find the time span of the matching stored crimes, so that the next query can prune partitions.
-    select min(k.occurred_at), max(k.occurred_at) into v_since, v_until
-    from core.crime_key as k
-    where (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
-        and exists (select from core.crime_candidates as c where c.source = k.source and c.source_id = k.source_id and c.action = 'loaded');
-
+    with keys as materialized (
+        select k.source, k.source_id, k.occurred_at, k.cell
+        from core.crime_key as k
+        where (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
+            and exists (select from core.crime_candidates as c where c.source = k.source and c.source_id = k.source_id and c.action = 'loaded')
+    ),
+    stored as materialized (
+        select d.*
+        from (
+            select array_agg(distinct k.cell) as cells, min(k.occurred_at) as since, max(k.occurred_at) as until
+            from keys as k group by date_trunc('month', k.occurred_at, 'UTC')
+        ) as m
+        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+    )
     update core.crime_candidates as c set
         stood_at = d.occurred_at,
         stood_in = d.cell,
@@ -28,15 +35,9 @@ begin
                 and st_x(d.geom) = st_x(c.geom) and st_y(d.geom) = st_y(c.geom) then 'unchanged'
             else 'replaced'
         end
-    from core.crime_data as d
-    where c.action = 'loaded'
-        and d.source = c.source and d.source_id = c.source_id
-        and d.occurred_at between v_since and v_until
-        and exists (
-            select from core.crime_key as k
-            where k.source = d.source and k.source_id = d.source_id and k.occurred_at = d.occurred_at and k.cell = d.cell
-                and (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
-        );
+    from stored as d
+    inner join keys as k on k.source = d.source and k.source_id = d.source_id and k.occurred_at = d.occurred_at and k.cell = d.cell
+    where c.action = 'loaded' and d.source = c.source and d.source_id = c.source_id;
 end
 $$;
 

@@ -1,20 +1,14 @@
 create or replace function core.number_replayed_crimes() returns void
 language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
-set plan_cache_mode = 'force_custom_plan'
 -- Force hash joins. The statistics lack the imported rows, so the planner may expect one row and choose a join that
 -- takes quadratic time.
 set enable_nestloop = 'off'
 set enable_mergejoin = 'off'
+set jit = 'off'
 set work_mem = '64MB'
 as $$
-declare
-    v_since timestamptz;
-    v_until timestamptz;
 begin
-    select min(c.occurred_at), max(c.occurred_at) into v_since, v_until
-    from core.crime_candidates as c where c.action = 'loaded';
-
     -- End the id of each replayed row with #fixed and its reject_id, so that no row of a later file can get the same
     -- id.
     update core.crime_candidates as c
@@ -23,7 +17,15 @@ begin
 
     -- Find the replayed rows that are already stored as crimes. If several rows are identical, pair each with a
     -- different stored crime, so that one crime does not make two rows look like duplicates.
-    with waiting as (
+    with stored as materialized (
+        select d.*
+        from (
+            select array_agg(distinct c.cell) as cells, min(c.occurred_at) as since, max(c.occurred_at) as until
+            from core.crime_candidates as c where c.action = 'loaded' group by date_trunc('month', c.occurred_at, 'UTC')
+        ) as m
+        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+    ),
+    waiting as (
         select
             c.line_number, c.source, c.cell, c.occurred_at,
             regexp_replace(c.source_id, '#[^#]*$', '') as id,
@@ -46,9 +48,8 @@ begin
                     d.time_precision, d.category, d.published_category, st_x(d.geom), st_y(d.geom)
                 order by d.source_id
             ) as nth
-        from core.crime_data as d
-        where d.occurred_at between v_since and v_until
-            and (d.source, d.cell, d.occurred_at) in (select w.source, w.cell, w.occurred_at from waiting as w)
+        from stored as d
+        where (d.source, d.cell, d.occurred_at) in (select w.source, w.cell, w.occurred_at from waiting as w)
             -- Skip a crime that was already loaded from another reject.
             and not exists (select from core.crime_rejects as r where r.replayed_source = d.source and r.replayed_as = d.source_id)
     )

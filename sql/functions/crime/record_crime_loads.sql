@@ -64,6 +64,7 @@ begin
     inner join rejects as c on c.source = l.source
     inner join core.crime_staging as s on s.line_number = c.line_number
     order by c.line_number;
+    perform core.rank_rejects(p_load);
 end
 $$;
 

@@ -4,17 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 update core.source_violence as v set is_usable = not v.is_usable
 where v.is_usable <> (
-    select core.is_enough_violence((
-        select count(*)
-        from (
-            select from core.crime_data as d
-            where d.source = v.source
-                and d.category = any(array(select k.category from core.crime_categories as k where k.is_street_violence))
-            -- Stop counting once there are more loaded crimes than rejected ones, because further rows could not change
-            -- the result.
-            limit r.rejected + 1
-        ) as loaded
-    ), r.rejected)
+    select core.has_enough_violence(v.source, r.rejected)
     from (select coalesce(sum(m.value::bigint), 0)::bigint as rejected from jsonb_each_text(v.rejected_by_month) as m) as r
 )
 $$;

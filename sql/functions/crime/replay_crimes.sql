@@ -17,14 +17,16 @@ begin
     loop
         perform core.read_rejects(v_load, p_reject_ids);
         perform core.number_replayed_crimes();
-        update core.crime_rejects as r set settled_at = now(), replayed_source = c.source, replayed_as = c.source_id
+        perform core.follow_replayed_corrections(v_load);
+        update core.crime_rejects as r set
+            settled_at = now(),
+            replayed_source = case when c.action <> 'outdated' then c.source end,
+            replayed_as = case when c.action <> 'outdated' then c.source_id end
         from core.crime_candidates as c
-        where r.reject_id = c.line_number and c.action in ('loaded', 'unchanged');
+        where r.reject_id = c.line_number and c.action in ('loaded', 'unchanged', 'outdated');
         get diagnostics v_settled = row_count;
         v_done := v_done + v_settled;
-        -- Keep only the rows that add a crime. The replayed rows are not a complete month, so they must not cause any
-        -- stored crime to be removed.
-        delete from core.crime_candidates as c where c.action <> 'loaded';
+        delete from core.crime_candidates as c where c.action not in ('loaded', 'removed');
         perform core.write_crimes();
         delete from core.crime_candidates;
         delete from core.crime_staging;
@@ -34,4 +36,4 @@ end
 $$;
 
 comment on function core.replay_crimes(bigint[]) is
-'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many rows left the quarantine. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';
+'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many rows left the quarantine. A row replaces an older version of its crime, and is discarded if the publisher has sent a newer one. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';

@@ -10,17 +10,22 @@ set work_mem = '64MB'
 as $$
 declare
     v_few constant record := core.few_candidate_keys();
-    v_since timestamptz;
-    v_until timestamptz;
+    v_month record;
 begin
-    select min(c.stood_at), max(c.stood_at) into v_since, v_until
-    from core.crime_candidates as c where c.action in ('replaced', 'removed');
-
-    delete from core.crime_data as d
-    using core.crime_candidates as c
-    where c.action in ('replaced', 'removed')
-        and d.occurred_at between v_since and v_until
-        and d.cell = c.stood_in and d.occurred_at = c.stood_at and d.source = c.source and d.source_id = c.source_id;
+    -- Delete month by month, so that only the partitions of these crimes are opened.
+    for v_month in
+        select
+            min(c.stood_at) as since, max(c.stood_at) as until, array_agg(distinct c.stood_in) as cells,
+            array_agg(c.source) as sources, array_agg(c.source_id) as ids
+        from core.crime_candidates as c
+        where c.action in ('replaced', 'removed')
+        group by date_trunc('month', c.stood_at, 'UTC')
+    loop
+        delete from core.crime_data as d
+        using unnest(v_month.sources, v_month.ids) as c (source, source_id)
+        where d.occurred_at between v_month.since and v_month.until and d.cell = any(v_month.cells)
+            and d.source = c.source and d.source_id = c.source_id;
+    end loop;
 
     delete from core.crime_key as k
     using core.crime_candidates as c
@@ -66,4 +71,4 @@ end
 $$;
 
 comment on function core.write_crimes() is
-'Applies the actions in core.crime_candidates to core.crime_data and core.crime_key, with one statement for each kind of change. Unchanged rows are not rewritten.';
+'Applies the actions in core.crime_candidates to core.crime_data and core.crime_key. Unchanged rows are not rewritten.';

@@ -39,8 +39,13 @@ create table if not exists core.crime_key (
 );
 comment on table core.crime_key is 'One row per crime, with the partition keys of its current version in core.crime_data. This table''s primary key keeps crimes unique. core.crime_data cannot do that itself, because a unique index on a partitioned table must include the partition keys.';
 comment on column core.crime_key.published_at is 'When the crime was reported, or when it occurred if the publisher gives no report date. An imported file replaces the stored crimes of the months that it covers, and this column determines a crime''s month.';
--- core.crimes_near looks up users' reports by time. The index leaves out police data, which would slow down imports.
+-- core.crimes_near looks up users' reports by time.
 create index if not exists crime_key_reported on core.crime_key (published_at) where source = 'people';
+-- A small import finds the crimes of its months and of its ids (core.publishers_id) without reading the others.
+create index if not exists crime_key_published on core.crime_key (source, published_at);
+create index if not exists crime_key_publishers_id on core.crime_key (
+    left(source_id, -1 - length(split_part(source_id, '@', -1))), source
+);
 
 create table if not exists core.crime_loads (
     load_id bigint generated always as identity primary key,
@@ -60,7 +65,8 @@ create table if not exists core.crime_loads (
     columns jsonb,
     srid integer,
     time_zone text,
-    is_day_first boolean
+    is_day_first boolean,
+    options jsonb
 );
 comment on table core.crime_loads is 'Imports of crime files. Importing the same file again adds no row.';
 comment on column core.crime_loads.file_digest is 'SHA-256 of the file.';
@@ -69,6 +75,7 @@ comment on column core.crime_loads.columns is 'Maps each field that the import n
 comment on column core.crime_loads.srid is 'EPSG code of the file''s coordinates.';
 comment on column core.crime_loads.time_zone is 'The time zone assumed for times in the file that have none.';
 comment on column core.crime_loads.is_day_first is 'Whether the file''s dates put the day first, so that 3/2/2017 is in February; null if the dates do not show the order and the operator did not specify it.';
+comment on column core.crime_loads.options is 'The options that the source''s next file inherits: mapping, is_guessed, time_zone and encoding. It is null for the changes of a feed, and for imports by earlier releases.';
 create index if not exists crime_loads_source on core.crime_loads (source, city_id);
 
 create table if not exists core.crime_files (
@@ -108,7 +115,8 @@ create table if not exists core.crime_rejects (
     fixed text[],
     settled_at timestamptz,
     replayed_source text,
-    replayed_as text
+    replayed_as text,
+    standing text
 );
 comment on table core.crime_rejects is 'Rows of crime files that could not be loaded, with the reason. A row is kept even after it has been replayed (loaded on a later attempt) or discarded, so that it is not recorded as rejected again when a later file contains it.';
 comment on column core.crime_rejects.content is 'The row as it was read. It maps header names to fields, or is {"fields": [...]} if the number of fields does not match the header.';
@@ -116,6 +124,7 @@ comment on column core.crime_rejects.fixed is 'The fields as an operator has cor
 comment on column core.crime_rejects.settled_at is 'When the row was replayed (loaded on a later attempt) or discarded; null while it is pending.';
 comment on column core.crime_rejects.replayed_source is 'The source of the crime that was created when the row was replayed.';
 comment on column core.crime_rejects.replayed_as is 'The source_id of the crime that was created when the row was replayed; null if the row is pending or was discarded. That crime is kept even if a file that still has the faulty row is imported again.';
+comment on column core.crime_rejects.standing is '"newest" if the row is the publisher''s last word on its id, "shared" if other rows of its file have that id too, "outdated" if a later file has corrected it, and null if that is not known.';
 create index if not exists crime_rejects_load on core.crime_rejects (load_id);
 
 create table if not exists core.crime_coverage (
@@ -125,10 +134,12 @@ create table if not exists core.crime_coverage (
     area geometry (multipolygon, 4326) not null,
     area_method text not null check (area_method in ('given', 'hull')),
     covered_period tstzmultirange not null,
+    crimes_since_area bigint not null default 0,
     unique (source, city_id)
 );
 comment on table core.crime_coverage is 'The area and period that each source covers. Outside them, risk is unknown, never 0.';
 comment on column core.crime_coverage.covered_period is 'The months that the source has published and that have been loaded. Unpublished months are gaps.';
 comment on column core.crime_coverage.area_method is 'How the area was determined: given (by the operator) or hull (computed around the reporting areas in the file).';
+comment on column core.crime_coverage.crimes_since_area is 'How many crimes small files have added since the area was drawn (see core.keeps_covered_area).';
 create index if not exists crime_coverage_area on core.crime_coverage using gist (area);
 grant select on core.crime_coverage to saferoute_api;

@@ -111,6 +111,10 @@ def test_the_changes_of_a_feed_give_the_crimes_of_a_whole_import(
     assert "changes only" in publish(row(304, 1), row(305, 1), row(306, 1, lon=""))
     portal.rows[-1]["lon"] = "7.401"
     assert "changes only" in publish()
+    before = len(db.execute(CRIMES).fetchall())
+    portal.rows[-2]["occurred"] = row(305, 110)["occurred"]
+    assert "changes only" in publish()
+    assert len(db.execute(CRIMES).fetchall()) == before
     assert "in the recent months" in publish()
 
     everything = """

@@ -10,7 +10,7 @@ create function pg_temp.import(p_times text[], p_columns jsonb default '{}', p_t
 language sql volatile
 as $$
 insert into core.crime_staging
-select u.n + 1, array[u.n::text, u.written, coalesce(p_times_of_day[u.n], ''), '-77.05', '38.85', 'robbery', '(38.85, -77.05)']
+select u.n + 1, array[u.n || ' ' || u.written, u.written, coalesce(p_times_of_day[u.n], ''), '-77.05', '38.85', 'robbery', '(38.85, -77.05)']
 from unnest(p_times) with ordinality as u (written, n);
 select core.store_crime_file(core.compare_crime_file(
     core.begin_crime_import('Test'), 'test', '{id,Date,Hour,x,y,what,Place}',
@@ -75,7 +75,7 @@ select is(
     '["Date has the time 00:00 on 3 of 4 rows: they are read as dates, and their hour is not known; if it has a column of its own, add time_of_day=... to --map"]', 'the summary notes that times were read as dates'
 );
 select is(
-    pg_temp.import('{2019-04-16 09:15,2019-W10-2}', '{"reported": 3}', '{2019-04-17,2019-04-18}') -> 'notes',
+    pg_temp.import('{2019-04-16 09:16,2019-W10-2}', '{"reported": 3}', '{2019-04-17,2019-04-18}') -> 'notes',
     $$["Date could not be read in 1 of the rows, such as line 3 ('2019-W10-2'): the day of the report stands in"]$$, 'the summary notes when the report date is used in place of an unreadable start time'
 );
 select is(pg_temp.import('{2020-04-16 09:15}') -> 'notes', '[]', 'the summary has no notes for an unambiguous file');
