@@ -208,7 +208,7 @@ def test_the_hour_is_found_beside_a_short_date(tried):
         row | {"Date": f"{row['Date']:%-m/%-d/%y} 00:00", "Time1": f"{row['Date']:%R}"}
         for row in crimes(60)
     ]
-    assert tried(rows).without_hour == 0
+    assert tried(rows, source="new").without_hour == 0
     assert any("time_of_day=Time1" in note for note in tried(rows, **MAP).notes)
 
 

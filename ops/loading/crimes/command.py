@@ -59,7 +59,7 @@ def import_crime(
         str | None,
         Option(
             help="The publisher. It is required with --map. The default is the source of the last "
-            "file with the same header, or else CITY-police."
+            "file with a similar header, or else CITY-police."
         ),
     ] = None,
     dates: Annotated[
@@ -73,8 +73,9 @@ def import_crime(
     time_zone: Annotated[
         str | None,
         Option(
-            help="The zone of the file's times. The default is the city's. If all times end in a "
-            "UTC offset, this overrules it. It also confirms hours that look doubtful."
+            help="The zone of the file's times. The default is that of the source's last file, or "
+            "else the city's. If all times end in a UTC offset, this overrules it. "
+            "It also confirms hours that look doubtful."
         ),
     ] = None,
     encoding: Annotated[
@@ -93,8 +94,8 @@ def import_crime(
 
     Each file is imported separately. If one cannot be read, the others are still loaded.
 
-    By default the columns are guessed, and the guess is printed: `saferoute import crime
-    download.zip --city London`
+    A source's next file is read like its last one. The columns of its first file are guessed, and
+    the guess is printed: `saferoute import crime download.zip --city London`
 
     To name the columns yourself: `saferoute import crime crimes.csv --city London --source
     example.org --map "id=Number,time=Date,lon=Longitude,lat=Latitude,category=Offence"`

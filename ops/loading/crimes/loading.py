@@ -5,9 +5,7 @@ which are new, replaced or removed (`core.compare_crime_file`, `core.store_crime
 """
 
 import json
-from collections.abc import Sequence
 from concurrent.futures import wait
-from contextlib import closing
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -19,13 +17,10 @@ from psycopg.types.json import Json, Jsonb
 from ops.database import risk
 from ops.loading import needs
 from ops.loading.crimes import files as crime_files
-from ops.loading.crimes import guessing, staging
+from ops.loading.crimes import readings, staging
 from ops.loading.crimes.formats import (
     FileError,
-    Format,
     FormatName,
-    UnknownFormatError,
-    mapped,
     wanted,
 )
 from ops.loading.crimes.layers import Source
@@ -65,6 +60,8 @@ class Request:
     """Whether the caller knows that the file has all the publisher's rows, and that they fit."""
     refuses_upheaval: bool = False
     """Whether to load nothing if the file would change many of the stored crimes."""
+    inherits: bool = True
+    """Whether missing options are those of the source's last file. A feed has its own."""
 
 
 def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
@@ -81,7 +78,8 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
         preparing = None if request.dry_run else in_background(conninfo, prepare)
         with connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
-            if not summary.loaded + summary.replaced + summary.unchanged:
+            withdrawn = 0 if summary.rejected else summary.removed
+            if not summary.loaded + summary.replaced + summary.unchanged + withdrawn:
                 raise FileError(f"{path.name} {_why_nothing(summary, request)}")
         if preparing is not None:
             # Ignore an error, because the refresh does any work that the preparation left undone.
@@ -121,8 +119,11 @@ def _refresh_statistics_and_risk(
     connection: psycopg.Connection, conninfo: str, name: str, summary: Summary, refreshes_risk: bool
 ) -> None:
     """Update the query planner's statistics and the risk scores of streets, at the same time."""
-    has_changed = summary.loaded + summary.replaced + summary.removed > 0
-    analyzing = in_background(conninfo, _analyze) if has_changed else None
+    # ANALYZE opens every partition, so a small change is left to autovacuum's visit of its leaves.
+    stored = "select greatest(reltuples, 0) from pg_class where oid = 'core.crime_key'::regclass"
+    changed = summary.loaded + summary.replaced + summary.removed
+    is_large = 10 * changed > _value(connection, stored, [])
+    analyzing = in_background(conninfo, _analyze) if is_large else None
     try:
         if refreshes_risk:
             risk.refresh(connection)
@@ -156,8 +157,9 @@ def _import(
         with bar("Waiting for other imports"):
             city_id = _value(connection, "select core.begin_crime_import(%s)", [request.city])
         digest = crime_files.digest(path)
-        decoding = Decoding(request.encoding)
-        formats, guessed = _formats(connection, city_id, path, request)
+        reading, how_read = _reading(connection, city_id, path, request)
+        decoding = Decoding(reading.encoding)
+        formats = wanted(request.format_name, reading.mapping, reading.source)
         _check_kind(connection, formats[0].kind)
         header, chosen = staging.stage(connection, path, formats, decoding)
         if crime_files.digest(path) != digest:
@@ -172,20 +174,26 @@ def _import(
             header = [*header, "category of all rows"]
             positions["category"] = len(header)
         with bar("Comparing"):
+            overruling_zone = reading.time_zone if reading.ignores_offsets else None
             offsets = _value(
                 connection,
                 "select to_jsonb(core.judge_offsets(%s, %s, %s, %s))",
-                [city_id, header, Jsonb(positions), request.time_zone],
+                [city_id, header, Jsonb(positions), overruling_zone],
             )
             columns = Jsonb(offsets["columns"])
             values = [city_id, chosen.publisher, header, columns, chosen.srid, path.name, digest]
-            how = [request.time_zone, request.is_day_first, request.keeps_piles]
+            is_day_first = request.is_day_first
+            if is_day_first is None and reading.is_day_first is not None:
+                order = "select coalesce(core.is_day_first(%s), %s)"
+                is_day_first = _value(connection, order, [positions["time"], reading.is_day_first])
+            how = [reading.time_zone, is_day_first, request.keeps_piles]
             read = _value(connection, compare, values + how)
         if not request.dry_run:
             staging.make_months(connection, conninfo)
         with bar("Loading"):
             given = None if area is None else Json(area)
             summary = _value(connection, store, [read, given, request.dry_run])
+        readings.remember(connection, city_id, digest, reading)
     except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
         raise OperatorError(error.diag.message_primary or str(error)) from error
     doubtful = "select core.count_doubtful_changes(%s)"
@@ -195,7 +203,7 @@ def _import(
             "so it was not loaded. If that is right, run `saferoute feeds add` with --source"
         )
     notes = [
-        guessed and f"The columns were guessed: {guessing.options(chosen.publisher, guessed)}",
+        *how_read,
         decoding.assumed,
         *summary["notes"],
         offsets["note"],
@@ -210,7 +218,7 @@ def _import(
         Summary(**summary),
         notes=[note for note in notes if note],
         publisher=chosen.publisher,
-        mapping=guessed or request.mapping,
+        mapping=reading.mapping,
     )
 
 
@@ -237,29 +245,21 @@ def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
         )
 
 
-def _formats(
+def _reading(
     connection: psycopg.Connection, city_id: int, path: Source, request: Request
-) -> tuple[Sequence[Format], str | None]:
-    """Return the formats that the file may have, and its `--map` if that had to be guessed."""
+) -> tuple[readings.Reading, list[str]]:
+    """Return how the file is to be read, and notes on what was guessed or remembered."""
     formats = wanted(request.format_name, request.mapping, request.source)
-    if len(formats) == 1:
-        return formats, None
-    try:
-        with (
-            bar("Detecting the columns"),
-            path.open("rb") as stream,
-            closing(crime_files.rows(path, stream, formats, Decoding(request.encoding))) as rows,
-        ):
-            next(rows)
-    except UnknownFormatError as file:
-        usual = "select core.usual_publisher(%s, %s)"
-        source = request.source or _value(connection, usual, [city_id, list(file.header)])
-        try:
-            mapping = guessing.guess(connection, city_id, file, source, path.name)
-        except FileError as error:
-            raise FileError(f"{path.name} {error}") from None
-        return [mapped(mapping, source)], mapping
-    return formats, None
+    given = readings.Reading(
+        source=request.source,
+        mapping=request.mapping,
+        time_zone=request.time_zone,
+        ignores_offsets=True,
+        encoding=request.encoding,
+    )
+    earlier = readings.recall(connection, city_id, request.source) if request.inherits else []
+    with bar("Detecting the columns"):
+        return readings.decide(connection, city_id, path, formats, given, earlier)
 
 
 def _read_json(path: Path) -> Any:

@@ -133,6 +133,7 @@ def _crimes(
         mapping=feed.mapping,
         source=feed.source,
         time_zone=feed.time_zone,
+        inherits=False,
         is_counted=bool(offer.tables),
         # An upgrade that reads rows differently clears the digest, to let them be rewritten.
         refuses_upheaval=feed.digest is not None or feed.source is None,

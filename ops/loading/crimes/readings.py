@@ -1,0 +1,204 @@
+"""Decide how a crime file is read: as the operator says, like its source's last, or by a guess."""
+
+import shlex
+from collections.abc import Sequence
+from contextlib import closing, suppress
+from dataclasses import dataclass, replace
+
+import psycopg
+from psycopg.rows import class_row
+from psycopg.types.json import Jsonb
+
+from ops.loading.crimes import files as crime_files
+from ops.loading.crimes import guessing
+from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, choose, mapped, plain
+from ops.loading.crimes.layers import Source
+from ops.loading.crimes.text import Decoding
+
+_REMEMBER = """
+update core.crime_loads set options = %(options)s
+where options is distinct from %(options)s and load_id = (
+    select max(load_id) from core.crime_loads
+    where city_id = %(city)s and publisher = %(source)s and file_digest = %(digest)s
+)
+"""
+
+
+@dataclass(frozen=True)
+class Reading:
+    """How a file is read. The fields are the columns of `core.source_readings`."""
+
+    source: str | None = None
+    header: Sequence[str] = ()
+    mapping: str | None = None
+    is_guessed: bool = False
+    time_zone: str | None = None
+    ignores_offsets: bool = False
+    """Whether `time_zone` overrules the UTC offsets in the file."""
+    is_day_first: bool | None = None
+    """The order of day and month, for a file whose own dates do not show it."""
+    encoding: str | None = None
+
+
+@dataclass(frozen=True)
+class _Table:
+    """The top of a file."""
+
+    header: Sequence[str]
+    found: Format | UnknownFormatError
+
+
+def recall(connection: psycopg.Connection, city_id: int, source: str | None) -> list[Reading]:
+    """Return how the files of one source, or of all of the city's, were read, newest first."""
+    with connection.cursor(row_factory=class_row(Reading)) as cursor:
+        cursor.execute("select * from core.source_readings(%s)", [city_id])
+        return [reading for reading in cursor if source in (None, reading.source)]
+
+
+def remember(connection: psycopg.Connection, city_id: int, digest: str, reading: Reading) -> None:
+    """Record how an imported file was read, for the next file of its source."""
+    names = ("mapping", "is_guessed", "time_zone", "encoding")
+    options = Jsonb({name: getattr(reading, name) for name in names})
+    values = {"options": options, "city": city_id, "source": reading.source, "digest": digest}
+    connection.execute(_REMEMBER, values)
+
+
+def decide(
+    connection: psycopg.Connection,
+    city_id: int,
+    path: Source,
+    formats: Sequence[Format],
+    given: Reading,
+    earlier: Sequence[Reading],
+) -> tuple[Reading, list[str]]:
+    """Complete the operator's options, and return them with notes for the summary.
+
+    Raises FileError if a column that the operator once named is gone, or cannot be guessed.
+    """
+    if len(formats) == 1 and not earlier:
+        return replace(given, source=formats[0].publisher), []
+    table, encoding = _open(path, formats, given.encoding, earlier)
+    source = given.source
+    if isinstance(table.found, Format):
+        source = table.found.publisher
+        earlier = [one for one in earlier if one.source == source or _same(one, table.header)]
+    before = _closest(earlier, table.header, source)
+    if not (source := before.source or source):
+        usual = "select core.usual_publisher(%s, %s)"
+        [(source,)] = connection.execute(usual, [city_id, list(table.header)])
+    reading = replace(given, source=source, encoding=encoding, is_day_first=before.is_day_first)
+    if given.time_zone is None:
+        reading = replace(
+            reading, time_zone=before.time_zone, ignores_offsets=before.ignores_offsets
+        )
+    change = _header_change(before, table.header)
+    if len(formats) > 1 and _fits(before, table.header, earlier):
+        reading = replace(reading, mapping=before.mapping, is_guessed=before.is_guessed)
+    notes = [change, _inherited(given, reading, before)]
+    if reading.mapping is None and isinstance(table.found, UnknownFormatError):
+        if change and before.mapping and not before.is_guessed and _alike(before, table.header):
+            raise FileError(
+                f"{path.name} cannot be read as before. {change}. Correct this and add it to the "
+                f"command: {guessing.options(source, before.mapping)}"
+            )
+        try:
+            mapping = guessing.guess(connection, city_id, table.found, source, path.name)
+        except FileError as error:
+            lead = f"cannot be read as before. {change}. It " if change else ""
+            raise FileError(f"{path.name} {lead}{error}") from None
+        reading = replace(reading, mapping=mapping, is_guessed=True)
+        notes.insert(0, f"The columns were guessed: {guessing.options(source, mapping)}")
+    return reading, [note for note in notes if note]
+
+
+def _open(
+    path: Source, formats: Sequence[Format], encoding: str | None, earlier: Sequence[Reading]
+) -> tuple[_Table, str | None]:
+    """Return the top of the file and its encoding, which is its source's unless it is Unicode."""
+    named = dict.fromkeys(one.encoding for one in earlier if one.encoding and not encoding)
+    if named and not _is_unicode(path, formats):
+        for name in named:
+            with suppress(FileError):
+                table = _top(path, formats, name)
+                if _closest(earlier, table.header, None).encoding == name:
+                    return table, name
+    return _top(path, formats, encoding), encoding
+
+
+def _top(path: Source, formats: Sequence[Format], encoding: str | None) -> _Table:
+    try:
+        with (
+            path.open("rb") as stream,
+            closing(crime_files.rows(path, stream, formats, Decoding(encoding))) as rows,
+        ):
+            _, header = next(rows)
+    except UnknownFormatError as unknown:
+        return _Table(unknown.header, unknown)
+    return _Table(header, choose(formats, header))
+
+
+def _is_unicode(path: Source, formats: Sequence[Format]) -> bool:
+    decoding = Decoding()
+    try:
+        with suppress(UnknownFormatError), path.open("rb") as stream:
+            for _ in crime_files.rows(path, stream, formats, decoding):
+                pass
+    except FileError:
+        return False
+    return not decoding.assumed
+
+
+def _names(header: Sequence[str]) -> set[str]:
+    return set(map(plain, header)) - {""}
+
+
+def _same(reading: Reading, header: Sequence[str]) -> bool:
+    return _names(reading.header) == _names(header)
+
+
+def _alike(reading: Reading, header: Sequence[str]) -> bool:
+    """Return whether the two headers share most of their names."""
+    old, new = _names(reading.header), _names(header)
+    return 2 * len(old & new) > max(len(old), len(new))
+
+
+def _closest(earlier: Sequence[Reading], header: Sequence[str], source: str | None) -> Reading:
+    """Return the newest reading of this header, else of a similar one, else of the source."""
+    fitting = (one for one in earlier if one.source == source or _alike(one, header))
+    return max(fitting, key=lambda o: (_same(o, header), _alike(o, header)), default=Reading())
+
+
+def _fits(before: Reading, header: Sequence[str], earlier: Sequence[Reading]) -> bool:
+    """Return whether the earlier columns can be used.
+
+    They cannot if the publisher has a file for each kind, because this file's kind is not known.
+    A guess is made again if the header has changed, because a new column may be better.
+    """
+    if before.mapping is None or (before.is_guessed and not _same(before, header)):
+        return False
+    columns = mapped(before.mapping, before.source)
+    kinds = {mapped(o.mapping, o.source).kind for o in earlier if o.mapping and _same(o, header)}
+    return not columns.missing(header) and (columns.kind is None or kinds <= {columns.kind, None})
+
+
+def _header_change(before: Reading, header: Sequence[str]) -> str | None:
+    if before.source is None or _same(before, header):
+        return None
+    changed = _names(before.header) ^ _names(header)
+    parts = [
+        f"{what} {names[:300]}"
+        for what, side in (("no longer has", before.header), ("now has", header))
+        if (names := ", ".join(name for name in side if plain(name) in changed))
+    ]
+    return f"The header of {before.source} has changed: it {', and '.join(parts)}"
+
+
+def _inherited(given: Reading, reading: Reading, before: Reading) -> str | None:
+    options = (
+        ("--source", given.source, before.source),
+        ("--map", given.mapping, reading.mapping),
+        ("--time-zone", given.time_zone, reading.time_zone),
+        ("--encoding", given.encoding, reading.encoding),
+    )
+    words = [word for flag, own, used in options if used and not own for word in (flag, used)]
+    return f"The file was read like the last one: {shlex.join(words)}" if words else None
