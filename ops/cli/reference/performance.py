@@ -128,6 +128,7 @@ LABELS = {
         "map of ?,???,??? edges: peak memory of cutting": "memory to cut that metropolis from a "
         "map file",
         "feed of * one more day: WAL": "WAL written to import one more day of crimes",
+        "20 new crimes on top of ten years": "importing 20 crimes on top of ten years",
     },
     "retention": {
         "worst insert of a window, saferoute * worst": "slowest insert while expired positions are "
