@@ -1,9 +1,13 @@
 """Connection parameters for a PostgreSQL server, or for the pooler in front of it."""
 
+from contextlib import suppress
 from typing import Any
 
+import asyncpg
+from dotenv import dotenv_values
+
 from common.security import tls
-from common.settings import Settings, sessions
+from common.settings import Settings, environment_file, sessions
 
 APPLICATION = "saferoute_api"
 """The name of our sessions in pg_stat_activity and in the server's log."""
@@ -13,6 +17,22 @@ FIRST = "_first"
 """The suffix that is added to the database name for priority calls, so that the pooler (PgBouncer)
 serves them from a separate pool.
 """
+
+
+async def connect(where: dict[str, Any]) -> asyncpg.Connection:
+    """Open a connection. If the password is rejected, try the one that the settings file has now.
+
+    After a change of the password, a process must take calls for help until it is replaced.
+    """
+    try:
+        return await asyncpg.connect(**where)
+    except asyncpg.InvalidPasswordError:
+        password = None
+        with suppress(OSError):
+            password = dotenv_values(environment_file()).get("SAFEROUTE_AUTHENTICATOR_PASSWORD")
+        if password in (None, where["password"]):
+            raise
+    return await asyncpg.connect(**{**where, "password": password})
 
 
 def direct(settings: Settings, address: tuple[str, int]) -> dict[str, Any]:

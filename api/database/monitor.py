@@ -18,7 +18,7 @@ from typing import Any
 import asyncpg
 
 from api.database.consistency import Position
-from api.database.logins import CONNECT_TIMEOUT
+from api.database.logins import CONNECT_TIMEOUT, connect
 
 CHANNEL = "saferoute_catalogue"
 """The LISTEN/NOTIFY channel on which the database announces changes to what the API caches, such as
@@ -134,7 +134,7 @@ class Monitor:
             connection = self._connection
             if connection is None or connection.is_closed():
                 self.place, self._listens = None, False
-                connection = self._connection = await asyncpg.connect(**self._where)
+                connection = self._connection = await connect(self._where)
                 connection.add_termination_listener(self._ended)
                 if (identity := await connection.fetchval(_IDENTITY)) != self._identity:
                     self._identity, self.watched_since = identity, time.monotonic()

@@ -234,7 +234,7 @@ class Server:
 
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:
         try:
-            connection = await asyncpg.connect(**self._where[is_priority])
+            connection = await logins.connect(self._where[is_priority])
             # A pooler leads to only one server, and this check could wait long in its queue.
             if not self._is_pooled:
                 await self._monitor.confirm(connection)
