@@ -134,6 +134,8 @@ def _servers() -> list[str]:
         make_conninfo(primary, host=host, port=port, target_session_attrs="any")
         for host, port in values.hosts
     ]
+    if values.owner_password and values.admin_password:
+        found.insert(1, values.admin_conninfo)  # The owner's new password may not be applied yet.
     copy = beside.find()
     return [*found, copy.conninfo] if copy and copy.moment == recovery.LATEST else found
 

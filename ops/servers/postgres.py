@@ -9,7 +9,7 @@ import os
 import re
 import shutil
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -44,6 +44,13 @@ HBA_WITH_ANALYSTS = "".join(line for line in HBA.splitlines(True) if "nalyst" no
 """A pg_hba.conf that also admits analysts, for installations that have no separate standby for
 analysts.
 """
+
+_OFFLINE = (
+    *("exit_on_error=on", "default_transaction_read_only=off", "synchronous_commit=local"),
+    # The statements may hold passwords, so they must reach no log and no statistics.
+    *("log_destination=stderr", "log_min_messages=fatal", "log_min_error_statement=panic"),
+    *("shared_preload_libraries=", "password_encryption=scram-sha-256"),
+)
 
 
 def postgres_user() -> str:
@@ -95,10 +102,28 @@ def bin_directory() -> Path:
     return usable[-1]
 
 
+def bin_directory_of(data: Path) -> Path:
+    """Return the bin folder of the version that made a data folder, or the newest for a new one."""
+    if not (data / "PG_VERSION").exists():
+        return bin_directory()
+    version = (data / "PG_VERSION").read_text().strip()
+    path = Path("/usr/lib/postgresql", version, "bin")
+    if not (path / "postgres").exists():
+        raise OperatorError(
+            f"The database was created by PostgreSQL {version}, which is no longer installed. "
+            "Install that version."
+        )
+    return path
+
+
 def run(program: str, *arguments: str | Path, env: Mapping[str, str] | None = None) -> str:
-    """Run a PostgreSQL program (as `postgres` if we are root), and return its standard output."""
+    """Run a PostgreSQL program (as `postgres` if we are root), and return its standard output.
+
+    If the arguments begin with `-D FOLDER`, the program has that data folder's version.
+    """
+    folder = bin_directory_of(Path(arguments[1])) if arguments[:1] == ("-D",) else bin_directory()
     return programs.run(
-        [bin_directory() / program, *arguments],
+        [folder / program, *arguments],
         f"{program} failed",
         user="postgres",
         env={"PATH": os.environ["PATH"], "LANG": "C.UTF-8", **(env or {})},
@@ -126,6 +151,16 @@ class Server:
     def is_standby(self) -> bool:
         """Whether the server is configured as a standby."""
         return self._signal.exists()
+
+    @property
+    def has_recovered(self) -> bool:
+        """Whether the server runs, and has finished a restore. No password is needed to ask."""
+        if (self.data / "recovery.signal").exists():
+            return False
+        try:
+            return (self.data / "postmaster.pid").read_text().split()[-1:] == ["ready"]
+        except FileNotFoundError:
+            return False
 
     @property
     def _signal(self) -> Path:
@@ -194,6 +229,10 @@ class Server:
         """Make the server start as a standby from now on."""
         private.write(self._signal, "", "postgres")
 
+    def become_primary(self) -> None:
+        """Make a stopped standby start as a primary, on the same timeline."""
+        self._signal.unlink(missing_ok=True)
+
     def configure(self, options: Mapping[str, str]) -> bool:
         """Write the settings, for the next reload or start. Return whether they changed."""
         fixed = {
@@ -248,12 +287,21 @@ class Server:
 
     def inspect(self, program: str, *arguments: str, failure: str) -> str:
         """Run a program of this server's version on its data folder, and return the output."""
-        version = (self.data / "PG_VERSION").read_text().strip()
+        return self._run(program, ["-D", str(self.data), *arguments], failure)
+
+    def execute_offline(self, statements: Sequence[str], failure: str) -> None:
+        """Run one-line statements on a stopped primary. Single-user mode needs no password."""
+        options = [f"--{option}" for option in _OFFLINE]
+        arguments = ["--single", "-D", str(self.data), *options, "postgres"]
+        self._run("postgres", arguments, failure, "".join(f"{each}\n" for each in statements))
+
+    def _run(self, program: str, arguments: Sequence[str], failure: str, stdin: str = "") -> str:
         return programs.run(
-            [f"/usr/lib/postgresql/{version}/bin/{program}", "-D", self.data, *arguments],
+            [bin_directory_of(self.data) / program, *arguments],
             failure,
             user=programs.owner(self.data),
             env={"PATH": os.environ["PATH"], "LANG": "C.UTF-8"},
+            stdin=stdin,
         )
 
     def _remove_auto_upstream(self) -> None:

@@ -11,7 +11,7 @@ from ops.shared.errors import OperatorError
 def password(name: str) -> str:
     """Return the secret setting with this name. Raises OperatorError if it is not set."""
     secret = getattr(settings(), name)
-    if secret is None:
+    if not secret:
         raise OperatorError(f"SAFEROUTE_{name.upper()} is not set: add it to the settings file")
     return str(secret.get_secret_value())
 

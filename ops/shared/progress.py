@@ -46,10 +46,23 @@ _ERRORS = Console(stderr=True, highlight=False, soft_wrap=True)
 
 @contextmanager
 def step(text: str) -> Iterator[None]:
-    """Show a spinner during a step, then print how long it took."""
-    begun = time.monotonic()
-    with _ERRORS.status(text):
-        yield
+    """Show a spinner during a step, then print how long it took.
+
+    A pipe or a log gets a line every 30 seconds instead of the spinner.
+    """
+    begun, is_over = time.monotonic(), threading.Event()
+
+    def report() -> None:
+        while not is_over.wait(_REPORT_S):
+            _ERRORS.out(f"{text}: still running after {time.monotonic() - begun:.0f} s")
+
+    if not _ERRORS.is_terminal:
+        threading.Thread(target=report, daemon=True).start()
+    try:
+        with _ERRORS.status(text):
+            yield
+    finally:
+        is_over.set()
     _ERRORS.print(f"[green]✓[/] {text} [dim]{time.monotonic() - begun:.1f} s[/]")
 
 

@@ -1,6 +1,7 @@
 """Tests backups, point-in-time recovery and failing WAL archiving, on a dedicated server."""
 
 import hashlib
+import itertools
 import os
 import secrets
 import shutil
@@ -18,11 +19,12 @@ import pytest
 from psycopg import sql
 
 from common.settings import settings
-from ops.database.backups import archiving, beside, recovery
+from ops.database.backups import archiving, beside, passphrase, recovery
 from ops.database.backups import command as backup
 from ops.database.backups import health as backup_health
 from ops.database.backups.destination import Destination
 from ops.database.backups.pgbackrest import Repository
+from ops.servers import private
 from ops.servers.postgres import Server
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
@@ -81,8 +83,12 @@ class Archived:
         self.server.stop()
         self.server.data.rename(self.server.data.with_name(f"before-{secrets.token_hex(4)}"))
         recovery.fetch(self.repository, self.server, way)
+        self.server.log.write_text("")
         self.server.start()
-        recovery.wait_until_recovered(self.conninfo, self.server.log.read_text)
+        recovery.wait_until_recovered(self.server, self.server.log.read_text, lambda: True)
+        self.server.stop()
+        recovery.finish(self.server, {})
+        self.server.start()
         return way
 
 
@@ -247,7 +253,8 @@ def _moved_to(archived: Archived, folder: Path) -> Repository:
     """Return a repository for the same server in another folder."""
     config = archived.repository.config.with_name("moved.conf")
     servers = archived.server.data.parent
-    archiving.configure(servers, archived.server, Destination(str(folder)), config)
+    with archiving.draft(servers, archived.server, Destination(str(folder))) as draft:
+        private.write(config, draft.config.read_text(), "postgres")
     return replace(archived.repository, config=config)
 
 
@@ -281,6 +288,59 @@ def test_a_full_backup_that_cannot_fit_is_not_begun(archived: Archived, monkeypa
     with pytest.raises(OperatorError, match="not begun"):
         backup.make(archived.repository, full=True)
     assert archived.repository.backups() == before
+
+
+def test_a_wrong_passphrase_is_named_and_never_written(archived: Archived, monkeypatch) -> None:
+    repository, servers = archived.repository, archived.server.data.parent
+    before = repository.config.read_text()
+    monkeypatch.setattr(archiving.logins, "password", lambda _: "another")
+    with pytest.raises(OperatorError, match="does not open with SAFEROUTE_BACKUP_PASSPHRASE"):
+        archiving.check_passphrase(servers, archived.server)
+    archiving.configure(servers, archived.server)  # A reboot does this without the check.
+    assert repository.config.read_text() == before
+    wrong = {
+        "SAFEROUTE_BACKUP_PASSPHRASE": "x" * 20,
+        "SAFEROUTE_BACKUP_CONFIG": str(repository.config),
+    }
+    assert "is not the passphrase" in saferoute_here("backup", "health", **wrong).stdout
+    with pytest.raises(OperatorError, match="does not open with this passphrase"):
+        _moved_to(archived, repository.folder).backups()
+
+
+def test_a_new_passphrase_for_an_empty_place_keeps_the_old_one(archived, monkeypatch) -> None:
+    servers = archived.server.data.parent.with_name("emptied")
+    archiving.configure(servers, archived.server)
+    monkeypatch.setattr(archiving.logins, "password", lambda _: "another")
+    archiving.configure(servers, archived.server)
+    kept = [Repository(path).passphrase for path in sorted(servers.glob("backup/pgbackrest.*"))]
+    assert kept == [archived.repository.passphrase, "another"]
+
+
+@pytest.mark.parametrize("writes", [3, 4, 5])
+def test_an_interrupted_change_of_the_passphrase_loses_nothing(archived, monkeypatch, writes):
+    repository, new = archived.repository, "a new one, with = and # and ü"
+    before = repository.backups() or [backup.make(repository)]
+    old, run, count = repository.passphrase, Repository.run, itertools.count()
+
+    def interrupted(self, command, *arguments, **options):
+        if command == "repo-put" and next(count) == writes:
+            raise InterruptedError
+        return run(self, command, *arguments, **options)
+
+    monkeypatch.setattr(Repository, "run", interrupted)
+    with pytest.raises(InterruptedError):
+        passphrase.change(repository, new)
+    assert repository.backups() == before
+    recovery.archive_everything(archived.conninfo)
+    passphrase.change(repository, new)
+    assert (repository.passphrase, repository.backups()) == (new, before)
+    assert not passphrase.fits(repository, old)
+    passphrase.change(repository, old)
+
+
+def test_the_passphrase_does_not_change_during_a_backup(archived: Archived) -> None:
+    with archived.repository.lock(), pytest.raises(OperatorError, match="is running"):
+        passphrase.change(archived.repository, "another")
 
 
 @contextmanager

@@ -8,9 +8,9 @@ from pathlib import Path
 from common.system.paths import REPOSITORY
 
 
-def blocks(tutorial: str, language: str) -> list[str]:
+def blocks(tutorial: str, language: str, folder: str = "tutorials") -> list[str]:
     """Return the tutorial's code blocks of one language: `sh` for commands, `text` for output."""
-    page = (REPOSITORY / "docs" / "tutorials" / f"{tutorial}.md").read_text()
+    page = (REPOSITORY / "docs" / folder / f"{tutorial}.md").read_text()
     return re.findall(rf"^```{language}\n(.*?)^```$", page, re.S | re.M)
 
 

@@ -2,19 +2,26 @@
 
 import os
 import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from pathlib import Path
 
 from common.settings import settings
 from common.system.paths import FILES
 from ops.database.backups.destination import Destination
-from ops.database.backups.pgbackrest import STANZA
+from ops.database.backups.passphrase import PAGE, fits, refuse_malformed
+from ops.database.backups.pgbackrest import STANZA, BackupError, Repository
 from ops.servers import private, sizing, templates
 from ops.servers.postgres import Server
 from ops.shared import logins
+from ops.shared.errors import OperatorError
 
 _TEMPLATE = FILES / "deploy" / "pgbackrest" / "pgbackrest.conf.j2"
 _LOCAL = Destination()
+_ACCESS = ("repo1-path=", "repo1-s3-bucket=", "repo1-s3-endpoint=", "repo1-cipher-pass=")
+"""The lines of the configuration that name a repository and its passphrase."""
 
 
 def configuration(servers: Path) -> Path:
@@ -75,17 +82,67 @@ def make_folders(servers: Path) -> None:
             shutil.chown(folder, "postgres", "postgres")
 
 
-def configure(
-    servers: Path, primary: Server, destination: Destination = _LOCAL, file: Path | None = None
-) -> bool:
-    """Write pgBackRest's configuration, and return whether the file changed.
+def configure(servers: Path, primary: Server, destination: Destination = _LOCAL) -> None:
+    """Write pgBackRest's configuration, without ever losing a passphrase.
 
-    If `file` is given, write there instead and leave the active configuration as it is.
+    If `check_passphrase` refuses the settings' passphrase, the active one stays. The platform thus
+    starts after a reboot, and goes on archiving.
     """
     make_folders(servers)
-    config = configuration(servers)
-    repository = destination.path or config.with_name("repository")
-    paths = Paths(repository, config.with_name("lock"), primary.data)
+    config, wanted = configuration(servers), logins.password("backup_passphrase")
+    if config.exists() and (active := Repository(config).passphrase) not in ("", wanted):
+        try:
+            check_passphrase(servers, primary, destination)
+        except OperatorError:
+            wanted = active
+        else:
+            # The earlier backups still need it, in their old place or on an unmounted disk.
+            kept = config.with_suffix(f".before-{datetime.now(UTC):%Y%m%dT%H%M%SZ}")
+            private.write(kept, config.read_text(), "postgres")
+    private.write(config, _text(servers, primary, destination, wanted), "postgres")
+
+
+def check_passphrase(servers: Path, primary: Server, destination: Destination = _LOCAL) -> None:
+    """Raise OperatorError if the passphrase or the destination is new, and the two do not fit."""
+    config, wanted = configuration(servers), logins.password("backup_passphrase")
+    with draft(servers, primary, destination) as repository:
+        if config.exists() and _access(config) == _access(repository.config):
+            return
+        refuse_malformed(wanted)
+        try:
+            if fits(repository, wanted):
+                return
+        except BackupError as error:
+            raise OperatorError(
+                f"Cannot try SAFEROUTE_BACKUP_PASSPHRASE on the backups: {error}"
+            ) from error
+        where = f" The one in use is in {config}." if config.exists() else ""
+        raise OperatorError(
+            f"{repository.location} does not open with SAFEROUTE_BACKUP_PASSPHRASE, so nothing was "
+            f"changed.{where} Put the old passphrase back, or change to the new one with "
+            f"`saferoute backup --new-passphrase` ({PAGE})."
+        )
+
+
+@contextmanager
+def draft(servers: Path, primary: Server, destination: Destination) -> Iterator[Repository]:
+    """Yield the repository of the settings, while the server goes on using the active one."""
+    make_folders(servers)
+    file = configuration(servers).with_name(f"draft-{os.getpid()}.conf")
+    text = _text(servers, primary, destination, logins.password("backup_passphrase"))
+    private.write(file, text, "postgres")
+    try:
+        yield Repository(file)
+    finally:
+        file.unlink()
+
+
+def _access(config: Path) -> list[str]:
+    return [line for line in config.read_text().splitlines() if line.startswith(_ACCESS)]
+
+
+def _text(servers: Path, primary: Server, destination: Destination, passphrase: str) -> str:
+    home = configuration(servers).parent
+    paths = Paths(destination.path or home / "repository", home / "lock", primary.data)
     queue_mb = sizing.this_machine(servers).retained_wal_mb
-    text = render(paths, primary.port, logins.password("backup_passphrase"), queue_mb, destination)
-    return private.write(file or config, text, "postgres")
+    return render(paths, primary.port, passphrase, queue_mb, destination)

@@ -1,12 +1,8 @@
 """A read-only copy of the database at an earlier moment, beside the live one."""
 
-import fcntl
 import json
-import os
 import shutil
-import time
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -16,8 +12,10 @@ from common.settings import settings
 from ops.database.backups import recovery
 from ops.database.backups.pgbackrest import ENVIRONMENT_OPTIONS, Repository
 from ops.database.backups.recovery import Way
-from ops.servers import ports, postgres, private
+from ops.servers import passwords, ports, postgres, private
+from ops.servers.folder_lock import locked
 from ops.servers.postgres import Server
+from ops.shared import logins
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -25,7 +23,8 @@ DISCARD = "saferoute restore --discard-copy"
 _NAME = "copy-beside"
 _HOSTS_CONFIG = Path("/etc/saferoute/pgbackrest.conf")
 _PORTS = range(15500, 15520)
-_HBA = "host all postgres,saferoute_owner 127.0.0.1/32 scram-sha-256\n"
+_ROLES = ("postgres", "saferoute_owner")
+_HBA = f"host all {','.join(_ROLES)} 127.0.0.1/32 scram-sha-256\n"
 # The backup's own settings would archive WAL, and take as much memory as the live server.
 _SETTINGS = """\
 listen_addresses = '127.0.0.1'
@@ -64,6 +63,14 @@ class Copy:
         """The connection string of `saferoute_owner`."""
         return make_conninfo(settings().owner_conninfo, **self.address)
 
+    def update_passwords(self) -> None:
+        """Restart a running copy with today's passwords, if they have changed since it was made."""
+        todays = passwords.configured()
+        where = make_conninfo(self.conninfo, dbname="postgres")
+        if self.runs and not all(logins.signs_in(r, todays[r], where) for r in _ROLES):
+            with step("Giving the copy the new passwords"):
+                _reopen(self.server)
+
     def stop(self) -> None:
         """Stop the server if it runs."""
         with suppress(OperatorError):
@@ -100,7 +107,7 @@ def running() -> Copy:
 def start(repository: Repository, way: Way) -> Copy:
     """Restore a copy, in place of an earlier one. A failure leaves no files behind."""
     servers = repository.data.parent
-    with _locked(servers):
+    with locked(servers, "Another command is making a copy. Wait for it."):
         if earlier := find(servers):
             with step(f"Removing the copy of {earlier.moment}"):
                 earlier.remove()
@@ -123,7 +130,7 @@ def start(repository: Repository, way: Way) -> Copy:
 
 
 def _recover(server: Server) -> None:
-    """Replay the WAL, and restart as a standby without a primary, which nobody can write to."""
+    """Replay the WAL with settings of its own, and open the copy."""
     automatic = server.data / "postgresql.auto.conf"
     lines = automatic.read_text().splitlines(keepends=True)
     target = "".join(line for line in lines if line.startswith(recovery.SETTINGS))
@@ -131,33 +138,30 @@ def _recover(server: Server) -> None:
     private.write(automatic, f"{target}hot_standby = off\n", "postgres")
     private.write(server.data / "postgresql.conf", f"{_SETTINGS}port = {server.port}\n", "postgres")
     private.write(server.log, "", "postgres")
-    server.admit(_HBA)
-    where = ("-D", server.data, "-l", server.log, "-t", "86400")
-    with suppress(OperatorError):  # The log has the reason.
-        postgres.run("pg_ctl", *where, "start", env=ENVIRONMENT_OPTIONS)
-    while "ready to accept connections" not in (log := server.log.read_text()):
-        recovery.refuse_failed(log)
-        try:
-            postgres.run("pg_ctl", *where, "status")
-        except OperatorError:
-            recovery.refuse_failed(server.log.read_text())
-            raise OperatorError("The copy's server was stopped. Run the command again.") from None
-        time.sleep(0.2)
-    postgres.run("pg_ctl", *where, "stop")
+    server.admit(recovery.REPLAY_HBA)
+    with suppress(OperatorError):  # The log has the reason, or the start only takes longer.
+        postgres.run(
+            "pg_ctl", "-D", server.data, "-l", server.log, "start", env=ENVIRONMENT_OPTIONS
+        )
+    recovery.wait_until_recovered(server, server.log.read_text, lambda: _is_running(server))
     private.write(automatic, "", "postgres")
-    server.become_standby()
-    server.start()
+    _reopen(server)
     server.adopt()
 
 
-@contextmanager
-def _locked(folder: Path) -> Iterator[None]:
-    descriptor = os.open(folder, os.O_RDONLY)
+def _reopen(server: Server) -> None:
+    """Restart with today's passwords, as a standby without a primary, which nobody can write to."""
+    postgres.run("pg_ctl", "-D", server.data, "-t", "3600", "stop")
+    server.become_primary()
+    passwords.set_offline(server, passwords.configured())
+    server.admit(_HBA)
+    server.become_standby()
+    server.start()
+
+
+def _is_running(server: Server) -> bool:
     try:
-        try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            raise OperatorError("Another command is making a copy. Wait for it.") from None
-        yield
-    finally:
-        os.close(descriptor)
+        postgres.run("pg_ctl", "-D", server.data, "status")
+    except OperatorError:
+        return False
+    return True

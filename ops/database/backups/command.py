@@ -10,10 +10,10 @@ from typing import Annotated
 import typer
 
 from ops.database.backups import health as backup_health
-from ops.database.backups import pgbackrest, timelines
+from ops.database.backups import passphrase, pgbackrest, timelines
 from ops.database.backups.health import megabytes
 from ops.database.backups.pgbackrest import Backup, BackupError, Repository
-from ops.shared import console
+from ops.shared import console, logins
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -35,6 +35,13 @@ def backup(
         bool,
         typer.Option("--full", help="Make a full backup, even if the last one is recent."),
     ] = False,
+    new_passphrase: Annotated[
+        bool,
+        typer.Option(
+            "--new-passphrase",
+            help="First change the passphrase of all backups to SAFEROUTE_BACKUP_PASSPHRASE.",
+        ),
+    ] = False,
 ) -> None:
     """Make a backup: a full one once a week, otherwise an incremental one.
 
@@ -45,6 +52,9 @@ def backup(
     if context.invoked_subcommand:
         return
     repository = pgbackrest.open_repository()
+    if new_passphrase:
+        passphrase.change(repository, logins.password("backup_passphrase"))
+        typer.echo("All backups now open with the new passphrase only. Replace your copy of it.")
     if repository.is_standby():
         typer.echo("No backup was made: this server is a standby, and backups run on the primary.")
         return
@@ -130,7 +140,8 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
     kind = "full" if full or is_due else "incr"
     if kind == "full" and known:
         _require_room(repository, known)
-    with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:
+    title = f"Backing up ({'full' if kind == 'full' else 'what has changed'})"
+    with repository.lock(), watched(title) as watch:
         try:
             repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
         except BackupError as error:

@@ -108,6 +108,14 @@ def read(repository: Repository) -> Health:
             "log, and check the database's disk.",
         )
     _check_room(found, repository)
+    wanted = settings().backup_passphrase
+    if wanted and wanted.get_secret_value().strip() != repository.passphrase:
+        found.add_problem(
+            "red",
+            "SAFEROUTE_BACKUP_PASSPHRASE is not the passphrase of the backups, so a copy of the "
+            f"settings cannot restore them. Put back the one in {repository.config}, or run "
+            "`saferoute backup --new-passphrase`.",
+        )
     if mode != "on":
         found.add_problem(
             "red",

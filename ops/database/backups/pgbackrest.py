@@ -19,6 +19,7 @@ import psycopg
 
 from common.settings import Settings, settings
 from ops.servers import postgres as cluster
+from ops.servers.folder_lock import locked
 from ops.shared.errors import OperatorError
 
 STANZA = "saferoute"
@@ -89,7 +90,7 @@ class Repository:
     pgBackRest runs directly on this machine.
     """
 
-    def run(self, *arguments: str, watch: Watch | None = None) -> str:
+    def run(self, *arguments: str, watch: Watch | None = None, stdin: str | None = None) -> str:
         """Run pgBackRest as `postgres` and return its output.
 
         If `watch` is given, it is called with each line of output as the line arrives.
@@ -104,9 +105,11 @@ class Repository:
             tempfile.TemporaryFile("w+") as complaints,
             subprocess.Popen(
                 [*begin, "pgbackrest", f"--config={self.config}", f"--stanza={STANZA}", *arguments],
+                stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 stderr=complaints,
                 text=True,
+                errors="replace",
                 cwd="/",
                 env={
                     "PATH": os.environ["PATH"],
@@ -119,7 +122,10 @@ class Repository:
                 extra_groups=[] if as_user else None,
             ) as process,
         ):
+            assert process.stdin is not None
             assert process.stdout is not None
+            with contextlib.suppress(BrokenPipeError), process.stdin:
+                process.stdin.write(stdin or "")
             for line in process.stdout:
                 lines.append(line)
                 if watch:
@@ -143,12 +149,22 @@ class Repository:
             # pg_upgrade gives a database a new identifier, so a higher major version counts as the
             # same database. A known identifier means that such an upgrade was undone.
             is_upgraded = self.database().version > self.owners()[-1].version
-            if self.backups() and not is_upgraded and not self.knows_database():
+            if self.has_backups() and not is_upgraded and not self.knows_database():
                 raise OperatorError(
                     f"{self.location} holds the backups of another database, and was not changed: "
                     "send this server's backups to an empty path"
                 ) from error
             self.run("stanza-upgrade")  # Older backups stay until they expire.
+
+    def lock(self) -> contextlib.AbstractContextManager[None]:
+        """Keep backups and changes of the passphrase apart, because both rewrite the index."""
+        refusal = "A backup or a change of its passphrase is running. Wait until it has finished."
+        return locked(self.config.parent, refusal)
+
+    @property
+    def passphrase(self) -> str:
+        """The passphrase that pgBackRest uses now."""
+        return self._option("repo1-cipher-pass", "")
 
     @property
     def folder(self) -> Path | None:
@@ -194,9 +210,19 @@ class Repository:
         with psycopg.connect(where) as connection:
             return connection.execute("select pg_is_in_recovery()").fetchone() == (True,)
 
+    def has_backups(self) -> bool:
+        """Return whether there is any backup, even from before an upgrade of PostgreSQL."""
+        return bool(self._information().get("backup"))
+
     def backups(self) -> list[Backup]:
-        """Return all completed backups, oldest first."""
-        found = [_backup(entry) for entry in self._information().get("backup", [])]
+        """Return the completed backups, oldest first.
+
+        Those from before an upgrade of PostgreSQL are left out, because today's WAL does not
+        continue them.
+        """
+        known = self._information()
+        newest = max((entry["id"] for entry in known.get("db", [])), default=None)
+        found = [_backup(e) for e in known.get("backup", []) if e["database"]["id"] == newest]
         return sorted(found, key=lambda each: each.ended)
 
     def segments(self) -> dict[str, datetime]:
@@ -238,8 +264,14 @@ class Repository:
                 yield Stored(found[1], f"{folder}/{name}", _time(entry["time"]))
 
     def _information(self) -> dict[str, Any]:
+        said = self.run("info", "--output=json")
+        if re.search(r"CryptoError|FormatError", said):
+            raise OperatorError(
+                f"{self.location} does not open with this passphrase: it holds the backups of "
+                "another server, or SAFEROUTE_BACKUP_PASSPHRASE has changed"
+            )
         try:
-            found = json.loads(self.run("info", "--output=json"))
+            found = json.loads(said)
         except ValueError as error:
             raise OperatorError(
                 "cannot list the backups, because `pgbackrest info` returned invalid JSON: check "

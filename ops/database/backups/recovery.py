@@ -14,7 +14,8 @@ import psycopg
 from common.settings import settings
 from ops.database.backups import command as backup
 from ops.database.backups import timelines
-from ops.database.backups.pgbackrest import Backup, Repository
+from ops.database.backups.pgbackrest import Backup, BackupError, Repository
+from ops.servers import passwords, private
 from ops.servers import postgres as cluster
 from ops.servers.postgres import Server
 from ops.servers.waiting import wait
@@ -30,6 +31,19 @@ SETTINGS = (
     "recovery_target_timeline",
     "recovery_target_action",
 )
+REPLAY_OPTIONS = {
+    # A hot standby would refuse WAL from before a limit such as max_connections was lowered.
+    "hot_standby": "off",
+    # `wait_until_recovered` reads the log, wherever the operator usually sends it.
+    "logging_collector": "off",
+    "log_destination": "stderr",
+    "log_min_messages": "warning",
+    "lc_messages": "C",
+    "log_line_prefix": "%m [%p] %q%u@%d ",
+}
+REPLAY_HBA = "host all all all reject\n"
+"""Nobody may connect while the roles have the passwords of the moment, which may have leaked."""
+_STALLED_S = 900.0
 _FATAL = re.compile(r"\[\d+\] FATAL: +(.*)")
 """Matches a fatal error of the server itself, but not of a client session, whose log lines have a
 user name before FATAL.
@@ -142,26 +156,59 @@ def fetch(repository: Repository, server: Server, way: Way) -> None:
     if os.geteuid() == 0:
         shutil.chown(server.data, cluster.postgres_user(), cluster.postgres_user())
     with backup.watched(f"Restoring {way.backup.label}") as watch:
-        repository.run(
-            "restore",
-            *way.options,
-            f"--pg1-path={server.data}",
-            "--log-level-console=detail",
-            watch=watch,
-        )
+        where = f"--pg1-path={server.data}"
+        try:
+            repository.run(
+                "restore", *way.options, where, "--log-level-console=detail", watch=watch
+            )
+        except BackupError as error:
+            raise OperatorError(
+                f"Cannot restore the backup {way.backup.label} ({error}). Check the backups with "
+                "`saferoute backup verify`."
+            ) from error
+    cluster.bin_directory_of(server.data)  # This fails if the backup's version is not installed.
 
 
-def wait_until_recovered(conninfo: str, said: Callable[[], str]) -> None:
-    """Wait until the server has finished recovery and accepts writes.
+def move(fetched: Server, server: Server) -> None:
+    """Give a fetched data folder to another server. Its `restore_command` names the folder."""
+    automatic = fetched.data / "postgresql.auto.conf"
+    text = automatic.read_text().replace(str(fetched.data), str(server.data))
+    private.write(automatic, text, "postgres")
+    fetched.data.rename(server.data)
 
-    `said` returns the text of the server's log. Raise OperatorError if it shows a fatal error.
+
+def wait_until_recovered(server: Server, said: Callable[[], str], runs: Callable[[], bool]) -> None:
+    """Wait until the server has finished recovery. `said` returns the text of its log.
+
+    Raise OperatorError if the server fails, stops, or gets no further WAL file for a long time.
     """
-    while not _is_recovered(conninfo):
-        refuse_failed(said())
-        time.sleep(0.1)
+    files, moved_at = 0, time.monotonic()
+    while not server.has_recovered:
+        is_running, log = runs(), said()
+        _refuse_failed(log)
+        if not is_running:
+            raise OperatorError("PostgreSQL was stopped during the replay. Run the command again.")
+        if (count := log.count("restored log file")) != files:
+            files, moved_at = count, time.monotonic()
+        elif time.monotonic() - moved_at > _STALLED_S:
+            raise OperatorError(
+                f"The replay has made no progress for {_STALLED_S / 60:.0f} minutes, after {files} "
+                "WAL files. Check that the backups can be reached."
+            )
+        time.sleep(0.2)
 
 
-def refuse_failed(log: str) -> None:
+def finish(server: Server, todays: passwords.Passwords) -> None:
+    """Give a recovered and stopped server today's passwords, and reset its recovery settings.
+
+    A standby cloned from it would inherit those settings, and stop at the old target time.
+    """
+    resets = [f"alter system reset {name}" for name in SETTINGS]
+    server.execute_offline(resets, "Could not reset the recovery settings")
+    passwords.set_offline(server, todays)
+
+
+def _refuse_failed(log: str) -> None:
     """Raise OperatorError if the log of a recovering server shows a fatal error."""
     if "recovery ended before configured recovery target" in log:
         raise OperatorError("The archived WAL ends before that time: choose `--to latest`")
@@ -170,17 +217,3 @@ def refuse_failed(log: str) -> None:
             f"PostgreSQL could not recover from the backup ({found[1]}): check the backups with "
             "`saferoute backup verify`"
         )
-
-
-def _is_recovered(conninfo: str) -> bool:
-    try:
-        with psycopg.connect(conninfo, autocommit=True) as connection:
-            if connection.execute("select pg_is_in_recovery()").fetchone() != (False,):
-                return False
-            # Reset the recovery settings. A standby cloned from this server would inherit them and
-            # stop replaying WAL at the old target time.
-            for name in SETTINGS:
-                connection.execute(f"alter system reset {name}")
-            return True
-    except psycopg.OperationalError:
-        return False

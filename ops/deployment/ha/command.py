@@ -85,6 +85,7 @@ def render(
     out.mkdir(parents=True, exist_ok=True)
     out.chmod(0o700)
     there, passwords = place.real(major), secrets.known(out)
+    secrets.refuse_untried_passphrase(out, there.etc / "pgbackrest.conf")
     if found.inventory.tls and (issued := identities.make(found.inventory, found.issued)):
         typer.echo(
             f"New certificates: {', '.join(issued)}. Programs that already run must load them: see "

@@ -1,10 +1,14 @@
 """A cluster's passwords, generated once and stored in a file that only its owner can read."""
 
 import json
+import tarfile
+from contextlib import suppress
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 from secrets import token_urlsafe
 
+from ops.database.backups import passphrase
+from ops.database.backups.pgbackrest import Repository
 from ops.servers import private
 from ops.shared.errors import OperatorError
 
@@ -46,6 +50,38 @@ def known(folder: Path) -> Secrets:
     if asdict(secrets) != given:
         private.write(path, json.dumps(asdict(secrets), indent=1))
     return secrets
+
+
+def refuse_untried_passphrase(folder: Path, config: Path) -> None:
+    """Raise OperatorError if the hosts' tar files have another backup passphrase in `config`.
+
+    This machine cannot try a passphrase on the repository, and unpacking would replace the old one.
+    """
+    wanted = f"repo1-cipher-pass={known(folder).backup}\n".encode()
+    for archive in sorted(folder.glob("*.tar")):
+        # A gateway's file has no passphrase, and an interrupted one is written again.
+        with suppress(KeyError, tarfile.ReadError), tarfile.open(archive) as tar:
+            file = tar.extractfile(str(config.relative_to("/")))
+            if file and wanted not in file.read():
+                raise _refusal(folder, archive)
+
+
+def refuse_wrong_passphrase(folder: Path, config: Path) -> None:
+    """Raise OperatorError if a new passphrase does not open a simulated cluster's backups."""
+    wanted, repository = known(folder).backup, Repository(config)
+    if (
+        config.exists()
+        and repository.passphrase != wanted
+        and not passphrase.fits(repository, wanted)
+    ):
+        raise _refusal(folder, config)
+
+
+def _refusal(folder: Path, holder: Path) -> OperatorError:
+    return OperatorError(
+        f"The entry `backup` in {folder / _NAME} differs from the backup passphrase in {holder}, "
+        f"so no host's files were changed. Put the old one back, or follow {passphrase.PAGE}."
+    )
 
 
 def _names() -> list[str]:

@@ -17,7 +17,7 @@ from common.settings import settings
 from common.system.paths import FILES, REPOSITORY
 from ops.database.backups.pgbackrest import Repository
 from ops.database.schema import installation, sources
-from ops.deployment.ha import checks, files, identities, inventory, namespaces, place
+from ops.deployment.ha import checks, files, identities, inventory, namespaces, place, secrets
 from ops.deployment.ha.cluster import ALARM_CALLS, CLONE, STARTED, Cluster, is_whole, members, use
 from ops.deployment.ha.members import of_cluster
 from ops.servers import alarm_calls, connections, redis_cluster
@@ -44,6 +44,8 @@ def up(cluster: Cluster) -> None:
         wanted, before = cluster.inventory, cluster.as_started()
         running = [host for host in wanted.everyone if cluster.supervisor(host).runs]
         _prepare(cluster)
+        config = cluster.place(wanted.hosts[0]).etc / "pgbackrest.conf"
+        secrets.refuse_wrong_passphrase(cluster.state, config)
         if running and is_whole(cluster):
             _configure_servers(cluster)
         _remove_hosts(before, wanted)

@@ -3,7 +3,6 @@
 import hashlib
 import os
 from contextlib import suppress
-from dataclasses import replace
 from pathlib import Path
 
 import psycopg
@@ -35,6 +34,8 @@ def try_destination(profile: Profile, ssh_key: Path | None, *, restores: bool) -
     destination = profile.destination
     if profile.remembered("destination") == _digest(profile) and not ssh_key and not restores:
         return
+    if destination.path is None:  # The repository is on this disk, and may hold earlier backups.
+        archiving.check_passphrase(profile.servers, profile.primary.server, destination)
     if destination.url != "local":
         with step(f"Checking the backup destination {destination.url}"):
             archiving.make_folders(profile.servers)
@@ -59,7 +60,7 @@ def refuse_to_start_empty(profile: Profile) -> None:
     if primary.exists:
         return
     archiving.configure(profile.servers, primary, profile.destination)
-    if pgbackrest.open_repository().backups():
+    if pgbackrest.open_repository().has_backups():
         raise OperatorError(
             "The database's files are missing, but its backups exist. Run `saferoute restore --to "
             "latest`."
@@ -96,11 +97,7 @@ def make_first(profile: Profile) -> None:
 
 
 def _holds_foreign_backups(profile: Profile) -> bool:
-    """Return whether the new destination holds another server's backups.
-
-    The check uses a temporary pgBackRest configuration file, so that the running server does not
-    start archiving WAL to the destination yet.
-    """
+    """Return whether the new destination holds another server's backups."""
     destination, primary = profile.destination, profile.primary.server
     if not destination.options and not (destination.path and destination.path.is_dir()):
         raise OperatorError(
@@ -111,18 +108,14 @@ def _holds_foreign_backups(profile: Profile) -> bool:
             f"The backup folder {destination.url} must belong to the user "
             f"{os.environ.get('USER')}. Change its owner with chown."
         )
-    draft = archiving.configuration(profile.servers).with_name("draft.conf")
-    archiving.configure(profile.servers, primary, destination, draft)
     try:
-        repository = replace(pgbackrest.open_repository(), config=draft)
-        if not repository.run("repo-ls", "--io-timeout=10", f"backup/{STANZA}").strip():
-            return False
-        # Compare system identifiers, because two servers may well have the same passphrase.
-        return not (primary.exists and repository.knows_database())
+        with archiving.draft(profile.servers, primary, destination) as repository:
+            if not repository.run("repo-ls", "--io-timeout=10", f"backup/{STANZA}").strip():
+                return False
+            # Compare system identifiers, because two servers may well have the same passphrase.
+            return not (primary.exists and repository.knows_database())
     except BackupError as error:
         raise OperatorError(f"Cannot store backups at {destination.url}: {error}") from error
-    finally:
-        draft.unlink()
 
 
 def _digest(profile: Profile) -> str:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from common.settings import Settings, environment_file, settings
 from ops.database.backups import destination
-from ops.deployment.local import backups, certificates, environment, public, scaling
+from ops.deployment.local import backups, certificates, environment, preflight, public, scaling
 from ops.deployment.local.profile import NAMES, Profile, open_profile, refuse_anothers_folder
 from ops.servers.ports import refuse_taken_ports
 from ops.shared.errors import OperatorError
@@ -68,7 +68,8 @@ def apply(choices: Choices) -> Profile:
     before = environment.read(file)
     wanted = _settings(choices, before)
     if wanted == before and public.read(before) is None:
-        return open_profile()
+        preflight.check_secrets(profile := open_profile())
+        return profile
     earlier = set(file.parent.iterdir()) if file.parent.exists() else None
     file.parent.mkdir(parents=True, exist_ok=True)
     environment.write(file, wanted)
@@ -94,6 +95,7 @@ def _check_choices(profile: Profile, choices: Choices) -> None:
     restores = choices.from_backup is not None and not profile.primary.server.exists
     certificates.provide(profile)
     backups.try_destination(profile, choices.ssh_key, restores=restores)
+    preflight.check_secrets(profile)
 
 
 def _discard(file: Path, earlier: set[Path] | None) -> None:

@@ -9,7 +9,7 @@ from common.settings import settings
 from ops.database.backups import archiving
 from ops.database.schema import sources
 from ops.deployment.local.profile import Profile
-from ops.servers import standby_limits
+from ops.servers import passwords, standby_limits
 from ops.servers.nodes import Node
 from ops.shared import logins
 from ops.shared.errors import OperatorError
@@ -32,8 +32,17 @@ def start_primary(profile: Profile) -> None:
             node.server.create_primary(logins.password("admin_password"), node.options, node.hba)
             node.server.check_settings()
     with step(f"Primary on 127.0.0.1:{node.server.port}"):
-        supervisor.start_process(node.name)
-        supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
+        was_down = supervisor.start_process(node.name)
+        try:
+            supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
+        except psycopg.OperationalError:
+            if not was_down:
+                raise
+            # A password that was changed in only one place must not keep the platform down.
+            supervisor.stop_process(node.name)
+            passwords.set_offline(node.server, passwords.configured())
+            supervisor.start_process(node.name)
+            supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
 
 
 def start_standby(profile: Profile, node: Node) -> None:
@@ -50,7 +59,9 @@ def start_standby(profile: Profile, node: Node) -> None:
     with step(f"Standby {node.name!r} on 127.0.0.1:{node.server.port}, streaming"):
         supervisor.start_process(node.name)
         supervisor.wait(node.name, lambda: node.lag(primary) is not None)
-        supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
+        # It rejects a new password until it has replayed the change.
+        password = logins.password("admin_password")
+        supervisor.wait(node.name, lambda: logins.signs_in("postgres", password, _admin(node)))
     drop_idle_slots(node)
 
 

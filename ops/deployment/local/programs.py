@@ -9,7 +9,6 @@ from ops.database.backups import archiving, destination
 from ops.deployment.local.profile import Profile
 from ops.servers import nginx, postgres, redis_cluster, supervision
 from ops.servers.supervision import Program
-from ops.shared.errors import OperatorError
 
 _GATEWAY = FILES / "deploy" / "local" / "gateway.sh"
 
@@ -53,14 +52,5 @@ def _programs(profile: Profile) -> Iterator[Program]:
 
 def _postgres_bin(profile: Profile) -> Path:
     """Return the `bin` folder of the PostgreSQL version that created the data directory."""
-    version = profile.nodes[0].server.data / "PG_VERSION"
-    if not version.exists():
-        return postgres.bin_directory()
-    path = Path("/usr/lib/postgresql") / version.read_text().strip() / "bin"
-    if not (path / "postgres").exists():
-        raise OperatorError(
-            f"The database was created by PostgreSQL {version.read_text().strip()}, which is no "
-            "longer installed. Install that version, or delete all data with `saferoute stack "
-            "clean`."
-        )
-    return path
+    made = [node for node in profile.nodes if node.server.exists]
+    return postgres.bin_directory_of((made or profile.nodes)[0].server.data)

@@ -17,11 +17,13 @@ import typer
 from ops.database.backups import carry_over, pgbackrest, recovery
 from ops.database.backups import command as backup
 from ops.database.backups.recovery import Way
-from ops.deployment.local import databases, startup
+from ops.deployment.local import databases, preflight, startup
 from ops.deployment.local.profile import Profile
 from ops.deployment.local.unfinished import changes, forget, note, read_note, write_note
 from ops.people import erasure
-from ops.shared import console, logins, upkeep
+from ops.servers import passwords
+from ops.servers.postgres import Server
+from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -29,7 +31,7 @@ from ops.shared.progress import step
 def save_changes(
     profile: Profile, way: Way, servers: Sequence[str], file: Path, *, may_start: bool
 ) -> None:
-    """Check that there is room for the restore, and write what it would carry over to `file`."""
+    """Check that the restore can work, and write what it would carry over to `file`."""
     if note(profile).exists() and changes(profile).exists():
         # The server that runs now may be the half-restored one.
         shutil.copy(changes(profile), file)
@@ -38,12 +40,34 @@ def save_changes(
             return
         with profile.lock():
             _put_back(profile)
+    if may_start:
+        with profile.lock():
+            shutil.rmtree(_staging(profile).data, ignore_errors=True)
+    preflight.check_restart(profile)
     recovery.require_room(profile.servers, way)
     if may_start and not profile.supervisor.runs and profile.primary.server.exists:
         with profile.lock(), suppress(OperatorError, OSError):
             startup.start_supervisor(profile)
             databases.start_primary(profile)
     carry_over.save(servers, way.since, file)
+
+
+def _staging(profile: Profile) -> Server:
+    """Return the place where the backup waits until the platform has stopped."""
+    return Server(profile.servers / "primary.fetched", profile.primary.server.port)
+
+
+def _fetch(profile: Profile, way: Way) -> None:
+    """Fetch the backup while the platform still serves, so that a bad one costs no downtime."""
+    staging = _staging(profile)
+    shutil.rmtree(staging.data, ignore_errors=True)
+    try:
+        with step(f"Restoring {way.backup.label}"):
+            recovery.fetch(pgbackrest.open_repository(), staging, way)
+        recovery.archive_up_to(way)
+    except BaseException:
+        shutil.rmtree(staging.data, ignore_errors=True)
+        raise
 
 
 def _place_for_old(profile: Profile) -> Path:
@@ -56,6 +80,7 @@ def _place_for_old(profile: Profile) -> Path:
 def discard(profile: Profile, *, yes: bool) -> None:
     """Delete the old data kept by earlier restores, after confirmation."""
     kept = sorted(profile.servers.glob("primary.before-*"))
+    kept += profile.servers.glob(_staging(profile).data.name)
     if note(profile).exists():
         raise OperatorError(
             "An interrupted restore still needs the old data. Run that restore again before you "
@@ -67,8 +92,9 @@ def discard(profile: Profile, *, yes: bool) -> None:
     names = ", ".join(str(path) for path in kept)
     if not yes:
         console.confirm(f"Delete {names}?")
-    for path in kept:
-        shutil.rmtree(path)
+    with profile.lock():
+        for path in kept:
+            shutil.rmtree(path)
     typer.echo(f"Deleted {names}.")
 
 
@@ -88,7 +114,7 @@ def restore(
         if note(profile).exists():
             _put_back(profile)
         startup.start_supervisor(profile)
-        recovery.archive_up_to(way)
+        _fetch(profile, way)
         with step("Stopping the programs that write to the database"):
             startup.stop_services(profile)
         if planned:
@@ -97,7 +123,7 @@ def restore(
         old = _place_for_old(profile) if profile.primary.server.data.exists() else None
         write_note(profile, way.moment, old)
         try:
-            _replace(profile, old, way)
+            _replace(profile, old)
             changed = startup.start_database(profile)
             if planned:
                 with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
@@ -115,30 +141,35 @@ def restore(
         )
 
 
-def _replace(profile: Profile, old: Path | None, way: Way) -> None:
-    """Replace the data folder with the backup, and recover to the target time."""
+def _replace(profile: Profile, old: Path | None) -> None:
+    """Replace the data folder with the fetched backup, and recover to the target time."""
     name, primary, supervisor = profile.primary.name, profile.primary.server, profile.supervisor
+    todays = passwords.current()
     _stop_servers(profile)
     if old:
         primary.data.rename(old)
-    with step(f"Restoring {way.backup.label}"):
-        recovery.fetch(pgbackrest.open_repository(), primary, way)
-        primary.adopt()
+    recovery.move(_staging(profile), primary)
+    primary.adopt()
+    # A new machine may have a newer PostgreSQL as well, which supervisord was told to run.
+    startup.start_supervisor(profile)
     with step("Replaying the WAL up to the requested time"):
         databases.configure(profile, profile.primary)
-        # A hot standby would refuse WAL from before a limit such as max_connections was lowered.
-        primary.override({"hot_standby": "off"})
+        primary.override(recovery.REPLAY_OPTIONS)
+        primary.admit(recovery.REPLAY_HBA)
         log = supervisor.log(name)
         begin = log.stat().st_size if log.exists() else 0
         supervisor.start_process(name)
         try:
             recovery.wait_until_recovered(
-                logins.server_conninfo(primary.port),
+                primary,
                 lambda: log.read_bytes()[begin:].decode(errors="replace"),
+                lambda: not supervisor.has_failed(name),
             )
         except OperatorError as error:
             raise OperatorError(f"{error} (see {log})") from error
-        databases.configure(profile, profile.primary)
+    with step("Giving the roles today's passwords"):
+        supervisor.stop_process(name)
+        recovery.finish(primary, todays)
 
 
 def _finish(profile: Profile, changed: bool) -> None:

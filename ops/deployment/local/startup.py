@@ -11,6 +11,7 @@ import typer
 
 from common.settings import environment_file, settings
 from common.system import priority
+from ops.database.backups import beside
 from ops.database.schema import installation
 from ops.deployment.local import backups, databases, environment, interruptions, scaling, unfinished
 from ops.deployment.local.profile import Profile, find_profile
@@ -74,6 +75,8 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
     if is_rolling:
         installation.finish()
     _restart_databases(profile, restart)
+    if copy := beside.find(profile.servers):
+        copy.update_passwords()
 
 
 def _make_room(profile: Profile, restart: bool | None) -> None:
