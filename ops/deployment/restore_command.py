@@ -183,8 +183,9 @@ def _apply(file: Path, without: list[str]) -> None:
     if plan.lacks_decisions:
         carry_over.confirm_lost_decisions(_WITHOUT)
     with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
-        carry_over.replay(connection, file, without)
+        refused = carry_over.replay(connection, file, without)
     erasure.finish_open()
+    carry_over.exit_if_refused(refused, file)
     typer.echo(f"Applied. {file} holds personal data, so delete it with `shred -u`.")
 
 

@@ -59,7 +59,8 @@ def test_everything_that_would_be_erased_is_in_the_export(town: Town, tmp_path: 
     }
     assert receipt["removed"] == EVERYWHERE
     # Of the decisions, core.shown_decisions has only her contact and her place.
-    assert in_database == EVERYWHERE | dict.fromkeys(WITHHELD, 0) | {"decisions": 2}
+    shown = {"decisions": 2, "manual_rows": 1}
+    assert in_database == EVERYWHERE | dict.fromkeys(WITHHELD, 0) | shown
     assert sum(map(len, rows.values())) - sum(in_database.values()) == archived
     assert archived == POINTS_A_DAY * len(ARCHIVED)
     of = {"idempotency_keys": "caller_id"}

@@ -3,6 +3,7 @@
 import re
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from datetime import UTC, datetime
 from functools import partial
 from types import SimpleNamespace
 
@@ -12,25 +13,47 @@ from psycopg.conninfo import make_conninfo
 
 from common.settings import settings
 from common.system.paths import REPOSITORY
-from ops.database.backups import beside
+from ops.database.backups import beside, repair_periods
 from tests.migration.dump import schema_text
-from tests.support import people
+from tests.support import people, small_city
 from tests.support.command import saferoute_here
-from tests.support.restores import HOOK, PEOPLE, SOS, World
-from tests.support.upkeep import owners_environment
+from tests.support.restores import HOOK, PEOPLE, SOS, WALK, World
+from tests.support.upkeep import POINTS, day, fingerprint, make_day, owners_environment
 
 MANUAL = (REPOSITORY / "docs/how-to/back-up-and-restore.md").read_text()
-DELETE, UPDATE, DROP = re.findall(r"(?m)^\| `(.+?)` \| `saferoute (repair .+?)` \|", MANUAL)
+DELETE, UPDATE, DROP, PARTITION = re.findall(
+    r"(?m)^\| `(.+?)` \| `saferoute (repair .+?)` \|", MANUAL
+)
 CONTACTS = "select array_agg(concat_ws(' ', name, address, state) order by name) from core.contacts"
 
 
 @pytest.fixture(scope="module", autouse=True)
 def _moment(shared_database):
     with psycopg.connect(shared_database) as db:
+        small_city.build(db)
+        crime = (datetime(2025, 6, 9, tzinfo=UTC), "exact", "small assault", -77.042, 38.908)
+        small_city.commit_crimes(db, [(name, *crime) for name in ("kept", "withdrawn", "own")])
+        db.execute(
+            "update core.crime_data set source = 'by hand' where source_id = 'own';"
+            "insert into core.crime_key select source, source_id, occurred_at, cell, occurred_at"
+            " from core.crime_data where source = 'small'"
+        )
         people.account(db, people.BERT, "+442079460002")
         db.execute("update core.alerts set state = 'resolved', ended_at = now() - interval '1 day'")
         World(db).one(PEOPLE)
-        World(db).zoe(HOOK)
+        World(db).zoe(HOOK, *WALK)
+        for ago in (2, 40):
+            make_day(db, day(ago), 30)
+        people.walk(db, people.BERT, 2)
+        people.watch(db, people.BERT)
+        db.execute(
+            "reset role; create view public.homes as select name from core.saved_places;"
+            "grant select on public.homes to operator; create view public.unwanted as select 1"
+        )
+
+
+def period(ago):
+    return f"{POINTS}_p{day(ago):%Y_%m_%d}"
 
 
 @pytest.fixture
@@ -122,3 +145,108 @@ def test_changes_are_saved_shown_and_applied_to_another_database(world, primary,
         assert (restored.one(CONTACTS), restored.one(alerts)) == (contacts, 0)
         assert apply(file).returncode == 0
         assert restored.one(alerts) == 1
+
+
+def test_a_refused_account_is_named_and_the_others_come_back(world, primary, tmp_path):
+    world.db.execute("delete from core.users; set application_name = 'saferoute api'")
+    new = world.one(
+        "insert into core.users (user_id, phone, phone_verified_at, password_hash, language)"
+        " values (tests.id(9), '+442079460002', now(), '$argon2id$', 'en') returning user_id"
+    )
+    world.db.commit()
+    restore = partial(world.run, "restore", SAFEROUTE_OWN_SERVERS="true")
+    restore("--to", world.moment, "--save", file := tmp_path / "kept")
+    with primary.copy("shared", "again"):
+        done = restore("--apply", file, SAFEROUTE_DATABASE="again")
+    assert (done.returncode, f"Keep {file}" in done.stdout) == (1, True)
+    assert f"person {new}: the account {people.BERT}" in done.stderr
+
+    for words in ((), ("--yes",), ("--yes",)):
+        done = world.run("repair", "users", *words)
+        assert (done.returncode, "Keep the copy" in done.stdout) == (1, True), done.stderr
+        assert f"1 row of core.users, person {people.BERT}: the account {new}" in done.stdout
+        assert not re.search("Repaired|discard|4420", done.stdout)
+    assert world.one("select count(*) from core.users where user_id = tests.walker()")
+    world.one("select ops.close_account(%s)", new)
+    world.db.commit()
+    assert "Repaired" in world.run("repair", "users", "--yes").stdout
+
+
+@pytest.mark.parametrize("admin", ["postgres", "nobody"])
+def test_the_dbas_view_comes_back_or_is_named(world, admin):
+    world.db.execute("drop table core.saved_places cascade; drop view public.unwanted")
+    world.db.commit()
+    login = {"SAFEROUTE_ADMIN_USER": admin, "SAFEROUTE_ADMIN_PASSWORD": world.db.info.password}
+    done = world.run("repair", "saved_places", "--yes", **login)
+    assert world.one("select count(*) from core.saved_places") == 1, done.stderr
+    assert world.one("select to_regclass('public.unwanted')") is None
+    if admin == "postgres":
+        assert done.returncode == 0, done.stdout + done.stderr
+        assert world.one("select has_table_privilege('operator', 'public.homes', 'select')")
+    else:
+        assert (done.returncode, "Not recreated: view public.homes" in done.stdout) == (1, True)
+
+
+def test_a_named_column_is_corrected_only_where_it_was_damaged(world):
+    world.zoe("api.extend_watch(tests.walk_id(), now() + interval '2 hours')")
+    watches = fingerprint(world.db, "core.watches")
+    world.db.execute("update core.watches set expected_at = now() where user_id <> tests.walker()")
+    world.db.commit()
+    words = ["repair", "watches", "--column", "expected_at", "--column", "last_seq", "--yes"]
+    for verdict in ("Repaired", "nothing to repair"):
+        assert verdict in world.run(*words).stdout
+        assert fingerprint(world.db, "core.watches") == watches
+
+
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        "drop table {day}",
+        "drop table {day}_dqcj, {day}_default",
+        "delete from core.journey_points where cell = 'dqcjr'",
+        "update core.journey_points set accuracy_m = 7 where cell = 'dqcjr'",
+    ],
+)
+def test_positions_come_back_except_those_expired_or_erased(world, mistake, monkeypatch):
+    monkeypatch.setattr(repair_periods, "BATCH_ROWS", 20)
+    world.db.execute(f"drop table {period(40)}")
+    world.one("select ops.close_account(%s), tests.erase(%s)", people.BERT, people.BERT)
+    points = fingerprint(world.db, POINTS)
+    world.db.execute(mistake.format(day=period(2)))
+    damaged = fingerprint(world.db, POINTS)
+    world.db.commit()
+    for words, expected in (((), damaged), (("--yes",), points)):
+        done = world.run("repair", "journey_points", *words)
+        assert done.returncode == 0, done.stderr
+        assert f"{period(40)} is left out, because its retention has ended" in done.stdout
+        assert fingerprint(world.db, POINTS) == expected
+        world.db.commit()
+
+
+def test_refused_positions_hold_up_no_others(world):
+    world.db.execute(f"drop table {period(2)}")
+    world.db.execute(f"alter table {POINTS} add check (user_id <> '{people.BERT}')")
+    world.db.commit()
+    done = world.run("repair", period(2), "--yes")
+    assert done.returncode == 1, done.stderr
+    assert re.search(rf"Refused \d+ rows of {POINTS}, person {people.BERT}", done.stdout)
+    assert fingerprint(world.db, period(2))[0] == 30
+
+
+@pytest.mark.parametrize("is_refreshed", [False, True])
+def test_a_dropped_month_of_crimes_counts_once_in_the_risk(world, is_refreshed):
+    for table in ("crime_data", "crime_key"):
+        world.db.execute(f"delete from core.{table} where source_id = 'withdrawn'")
+    world.one("select core.refresh_risk()")
+    density = "select sum(all_density) from core.edge_risk"
+    crimes, risk = fingerprint(world.db, "core.crime_data"), world.one(density)
+    assert (crimes[0], risk > 0) == (2, True)
+    world.db.execute(PARTITION[0])
+    if is_refreshed:
+        world.one("select core.note_periods('core.crime_data'), core.refresh_risk()")
+    world.db.commit()
+    done = world.run(*PARTITION[1].split())
+    assert "Repaired" in done.stdout, done.stderr
+    assert fingerprint(world.db, "core.crime_data") == crimes
+    assert world.one(density) == pytest.approx(risk)
+    assert world.one("select count(*) from ops.lost_crimes()") == 0

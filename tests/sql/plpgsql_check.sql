@@ -10,7 +10,7 @@ select is_empty(
     from pg_proc as p
     inner join pg_namespace as n on n.oid = p.pronamespace
     inner join pg_language as l on l.oid = p.prolang
-    left join lateral (select t.tgrelid, t.tgoldtable, t.tgnewtable from pg_trigger as t where t.tgfoid = p.oid and not t.tgisinternal limit 1) as t on true
+    left join lateral (select t.tgrelid, t.tgoldtable, t.tgnewtable from pg_trigger as t where t.tgfoid = p.oid and not t.tgisinternal order by 2 limit 1) as t on true
     cross join lateral plpgsql_check_function_tb(
         p.oid, coalesce(t.tgrelid, 0), oldtable => t.tgoldtable, newtable => t.tgnewtable,
         extra_warnings => false, performance_warnings => false

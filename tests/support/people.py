@@ -75,6 +75,7 @@ EVERYWHERE = {
     "saved_places": 1,
     "removed_journeys": 1,
     "decisions": 5,
+    "manual_rows": 2,
 }
 """The number of Anna's rows in each table. Each of her two archived days holds another
 `POINTS_A_DAY` points, which are not counted here.

@@ -2,7 +2,12 @@
 
 from contextlib import contextmanager
 
+import psycopg
 from psycopg.types.json import Jsonb
+
+from ops.database.backups import repair_tables
+from ops.database.backups.dropped import Dropped
+from tests.support.postgres import conninfo
 
 PEOPLE = "select tests.sign_up_zoe(), tests.name_contacts()"
 WALK = (
@@ -50,6 +55,19 @@ class World:
             self.db.execute("set role saferoute_owner")
             self.kept = self.one("select core.what_outlives_a_restore(%s)", moment)
         self.carry_over()
+
+    @contextmanager
+    def undone_by_a_repair(self):
+        """Repair what the block damages. A session that sees only committed rows is the copy."""
+        yield
+        with psycopg.connect(conninfo(self.db)) as copy:
+            manual = repair_tables.manual_changes(copy, self.db)
+            tables = repair_tables.find(copy, [change[0] for change in manual])
+            damages = repair_tables.assess(tables, manual, [], Dropped())
+            self.db.execute("set role saferoute_owner")
+            for outcome in repair_tables.mend(copy, self.db, damages, ()):
+                self.warnings += outcome.refusals
+        self.one("select core.resume_alarms()")
 
     def carry_over(self):
         self.db.execute("set role saferoute_owner")

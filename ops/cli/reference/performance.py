@@ -134,6 +134,7 @@ LABELS = {
         "worst insert of a window, saferoute * worst": "slowest insert while expired positions are "
         "dropped"
     },
+    "repair": {"repair of a million positions": "repair of a million dropped positions"},
     "planning": {
         "saferoute partitions list": "listing 6,000 partitions with `saferoute partitions`",
         "saferoute partitions health": "checking their health",

@@ -19,6 +19,7 @@ from ops.shared import console
 from ops.shared.errors import OperatorError
 
 PARTS = ("decisions", "alarms", "bookkeeping")
+REFUSED_ROWS = "docs/how-to/back-up-and-restore.md#refused-rows"
 _END = '{"end": true}\n'
 _ARCHIVE_DELAY = timedelta(minutes=3)
 _NEVER = datetime(9000, 1, 1, tzinfo=UTC)
@@ -86,6 +87,8 @@ class Plan:
             outcome = "is before the moment, so this restore does NOT undo it"
             if self._is_later(each["changed_at"]):
                 outcome = "is undone, except in alerts and walks that began after the moment"
+                if each["column_name"] and each.get("has_keys"):
+                    outcome = "is undone in the rows that it changed"
             typer.echo(
                 f"The manual {each['operation']} of {what} at {each['changed_at']} {outcome}."
             )
@@ -164,8 +167,13 @@ def confirm_lost_decisions(advice: str) -> None:
         raise OperatorError(f"Nothing was changed. {advice}") from None
 
 
-def replay(connection: psycopg.Connection, path: Path, without: Collection[str]) -> None:
-    """Apply a file of changes in one transaction. It leaves erasures open for the caller."""
+def replay(connection: psycopg.Connection, path: Path, without: Collection[str]) -> int:
+    """Apply a file of changes in one transaction, and return the number of refused rows.
+
+    It leaves erasures open for the caller.
+    """
+    codes: Counter[str | None] = Counter()
+    connection.add_notice_handler(lambda notice: codes.update([notice.sqlstate]))
     with warnings_shown(connection), connection.transaction(), connection.cursor() as cursor:
         cursor.execute("create temporary table saved (n serial, batch jsonb) on commit drop")
         with cursor.copy("copy saved (batch) from stdin") as copy:
@@ -179,6 +187,17 @@ def replay(connection: psycopg.Connection, path: Path, without: Collection[str])
                 f"The restored database is damaged too ({error.diag.message_primary}). Choose a "
                 "moment before the mistake."
             ) from error
+    return codes[psycopg.errors.IntegrityConstraintViolation.sqlstate]
+
+
+def exit_if_refused(rows: int, source: Path | None) -> None:
+    """Exit with 1 if `replay` has refused rows, which now exist only in `source`."""
+    if rows:
+        typer.echo(
+            f"The database is restored, but rows were refused ({rows:,}). The warnings above name "
+            f"their people. Keep {source or 'the backups'}, and see {REFUSED_ROWS}."
+        )
+        raise typer.Exit(1)
 
 
 @contextmanager

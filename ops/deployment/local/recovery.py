@@ -125,15 +125,17 @@ def restore(
         try:
             _replace(profile, old)
             changed = startup.start_database(profile)
+            refused = 0
             if planned:
                 with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
-                    carry_over.replay(connection, changes(profile), without)
+                    refused = carry_over.replay(connection, changes(profile), without)
         except OperatorError as error:
             raise OperatorError(
                 f"{str(error).rstrip('.')}. The restore failed, and the data are unchanged. "
                 f"{_resume_with_old_data(profile)}"
             ) from error
         _finish(profile, changed)
+    carry_over.exit_if_refused(refused, old)
     if old:
         typer.echo(
             f"The old data are in {old}. When you no longer need them, run `saferoute restore "

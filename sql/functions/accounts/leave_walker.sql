@@ -15,6 +15,10 @@ begin
         perform core.answer_invitation(
             v_contact, case v_contact.state when 'invited' then 'declined' else 'withdrawn' end, 'account'
         );
+    else
+        perform ops.record_revocation(
+            'contacts', jsonb_build_object('contact_id', v_contact.contact_id, 'user_id', v_contact.user_id), '{state}'
+        );
     end if;
 end
 $$;

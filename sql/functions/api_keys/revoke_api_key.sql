@@ -11,6 +11,7 @@ begin
     if not found then
         raise exception using errcode = 'no_data_found', message = format('There is no API key %s. See `saferoute api-keys list`', p_api_key_id);
     end if;
+    perform ops.record_revocation('api_keys', jsonb_build_object('api_key_id', p_api_key_id), '{revoked_at}');
     return v_revoked_at;
 end
 $$;

@@ -24,6 +24,10 @@ begin
         v_contact := core.answer_invitation(
             v_contact, case v_contact.state when 'invited' then 'declined' else 'withdrawn' end, 'link'
         );
+    elsif not p_agrees then
+        perform ops.record_revocation(
+            'contacts', jsonb_build_object('contact_id', v_contact.contact_id, 'user_id', v_contact.user_id), '{state}'
+        );
     end if;
     return core.invitation_summary(v_contact);
 end

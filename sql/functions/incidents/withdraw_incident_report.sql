@@ -17,6 +17,9 @@ begin
     if not found then
         perform core.fail('SR154', format('report %s', coalesce(p_report_id::text, 'null')));
     end if;
+    perform ops.record_revocation(
+        'incident_reports', jsonb_build_object('report_id', p_report_id, 'user_id', p_user_id), '{state,geom,note,reason}'
+    );
     return core.incident_summary(v_report);
 end
 $$;

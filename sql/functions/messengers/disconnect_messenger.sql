@@ -7,6 +7,9 @@ declare
 begin
     perform core.lock_walker(v_contact.user_id);
     delete from core.contact_messengers as m where m.contact_id = v_contact.contact_id and m.channel = p_channel;
+    perform ops.record_revocation(
+        'contact_messengers', jsonb_build_object('contact_id', v_contact.contact_id, 'channel', p_channel, 'user_id', v_contact.user_id)
+    );
     return core.invitation_summary(v_contact);
 end
 $$;

@@ -3,10 +3,20 @@ language plpgsql stable strict parallel unsafe security invoker
 set search_path = core, public, pg_temp
 set lock_timeout = '1s'
 set jit = off
+-- Rows must have the same JSON form as in ops.tg_carried__note.
+set timezone = 'UTC'
+set intervalstyle = 'postgres'
+set bytea_output = 'hex'
+set extra_float_digits = 1
 as $$
 declare
     -- A transaction commits a little after the time that it stores, and a last message is sent a little after the end.
     v_since constant timestamptz := p_moment - interval '1 hour';
+    v_ended_by_hand constant text := $q$select row_key ->> %L from core.manual_rows where table_name = %L and noted_at > $1 and fields #> '{ended_at,0}' = 'null'$q$;
+    v_notes constant text := $q$ || jsonb_build_object('manual rows', (
+        select jsonb_agg(m) from core.manual_rows as m where m.table_name = %L and m.row_key = %s and m.noted_at > $1
+    ))$q$;
+    v_noted jsonb;
     v_manual jsonb := '[]';
     v_batch jsonb;
     v_alerts uuid [];
@@ -22,11 +32,17 @@ begin
         v_manual := v_manual || coalesce(v_batch -> 'rows', '[]');
         return next v_batch;
     end loop;
+    select b into v_noted from core.try_query(
+        'select table_name from core.manual_rows where noted_at > $1 group by 1', '{"part": "manual", "table": "manual_rows"}', v_since
+    ) as b;
+    return query select v_noted where v_noted ? 'problem';
     v_problem := coalesce(
         (select max(b ->> 'problem') from core.try_query('select (row_key, action, fields, decided_at) from core.decisions limit 1', '{}', v_since) as b),
         (
-            select 'was overwritten by hand' from jsonb_to_recordset(v_manual) as m (table_name text, operation text, changed_at timestamptz)
-            where (m.table_name, m.operation) = ('decisions', 'update') and m.changed_at >= p_moment limit 1
+            select 'was overwritten by hand' from jsonb_to_recordset(v_manual) as m (table_name text, operation text, changed_at timestamptz, has_keys boolean)
+            where (m.table_name, m.operation) = ('decisions', 'update') and m.changed_at >= p_moment
+                and (m.has_keys and v_noted -> 'rows' ? 'decisions') is not true
+            limit 1
         )
     );
     return query select jsonb_build_object('part', 'decisions', 'table', 'decisions', 'problem', p)
@@ -36,31 +52,41 @@ begin
     )) as p
     where p is not null;
 
-    v_alerts := array(select jsonb_array_elements_text(b -> 'rows')::uuid from core.try_query(
-        'select alert_id from core.alerts where user_id <> core.self_test_user() and coalesce(ended_at > $1, true)', '{}', v_since
-    ) as b);
+    v_alerts := array(select jsonb_array_elements_text(b -> 'rows')::uuid from unnest(array[
+        'select alert_id from core.alerts where user_id <> core.self_test_user() and coalesce(ended_at > $1, true)',
+        format(v_ended_by_hand, 'alert_id', 'alerts')
+    ]) as q, core.try_query(q, '{}', v_since) as b);
     v_walks := array(select jsonb_array_elements_text(b -> 'rows')::uuid from unnest(array[
         $q$select journey_id from core.watches where coalesce(ended_at > now() - interval '5 minutes', true) or created_at <= $1 and ended_at >= $1$q$,
+        format(v_ended_by_hand, 'journey_id', 'watches'),
         'select journey_id from core.journeys where created_at <= $1 and ended_at >= $1',
         'select journey_id from core.alerts where alert_id = any($2) and journey_id is not null'
     ]) as q, core.try_query(q, '{}', p_moment, v_alerts) as b);
 
-    for v_table in select t.* from core.carried_tables as t union all select 2, 'opt_outs', 'all', null, null order by 1, 2 loop
-        return query select core.try_query(
-            format($q$select d from core.decisions as d where table_name = %L and decided_at > $1 order by action in ('add', 'change'), decided_at$q$, v_table.table_name),
-            jsonb_build_object('part', 'decisions', 'table', v_table.table_name), v_since
-        )
-        where v_table.recorded is not null and v_problem is null;
+    for v_table in
+        select t.step, t.table_name, t.events, t.part, t.state, t.omitted, to_regclass('core.' || t.table_name) as relation from core.carried_tables as t
+        union all
+        select 2, 'opt_outs', '{insert}', null, null, null, null order by 1, 2
+    loop
         return query select core.try_query(
             format(
-                'select %s - %L::text[] from %s as t where %s',
-                coalesce(core.row_as_json(to_regclass('core.' || v_table.table_name)), 'null'), coalesce(v_table.omitted, '{}'),
+                $q$select d from core.decisions as d where table_name = %L and decided_at > $1 %s order by action in ('add', 'change'), decided_at$q$,
+                v_table.table_name, case when v_noted -> 'rows' ? 'decisions' then format('and not core.is_overwritten(d, %L)', p_moment) end
+            ),
+            jsonb_build_object('part', 'decisions', 'table', v_table.table_name), v_since
+        )
+        where v_table.events is not null and v_problem is null;
+        return query select core.try_query(
+            format(
+                'select %s - %L::text[] %s from %s as t where %s',
+                coalesce(core.row_as_json(v_table.relation), 'null'), coalesce(v_table.omitted, '{}'),
+                case when v_noted -> 'rows' ? v_table.table_name then format(v_notes, v_table.table_name, core.key_as_json(v_table.relation)) end,
                 case v_table.table_name
                     when 'journey_points' then '(select p.* from core.journeys as j, unnest(core.recent_points(j, ''infinity'', true)) as p where j.journey_id = any($3))'
                     else 'core.' || v_table.table_name
                 end, v_table.state
             ),
-            jsonb_build_object('part', case when v_table.state ~ '\$[23]' then 'alarms' else 'bookkeeping' end, 'table', v_table.table_name), v_since, v_alerts, v_walks
+            jsonb_build_object('part', v_table.part, 'table', v_table.table_name), v_since, v_alerts, v_walks
         )
         where v_table.state is not null;
     end loop;

@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 select jsonb_build_object(
     'action', p_decision -> 'action',
+    'user_id', p_decision -> 'user_id',
     'row', (p_decision -> 'row_key') || coalesce(jsonb_object_agg(f.key, f.value -> 1), '{}'),
     'skip', jsonb_agg(f.key) filter (where f.value = p_known #> array['fields', f.key])
 )

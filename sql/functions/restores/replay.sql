@@ -35,7 +35,7 @@ begin
         elsif v_batch.part = 'manual' then
             v_manual := v_manual || array(
                 select m from jsonb_populate_recordset(null::core.manual_changes, v_batch.rows) as m
-                where to_jsonb(m) not in (select to_jsonb(k) from core.manual_changes as k)
+                where m.has_keys is not true and (m.changed_at, m.table_name) not in (select k.changed_at, k.table_name from core.manual_changes as k)
             );
         elsif v_batch.table = 'sequences' then
             perform setval(format('%I.%I', s.schemaname, s.sequencename), k.last_value)
@@ -54,8 +54,7 @@ begin
             )
             select array_agg(n.change) into v_changes from news as n where n.change is not null;
         elsif not v_is_stale then
-            select array_agg(jsonb_build_object('action', 'add', 'row', r, 'skip', case when '' = any(s.names) then array(select jsonb_object_keys(r)) else s.names end))
-            into v_changes
+            select array_remove(array_agg(core.carried_change(r, s.names)), null) into v_changes
             from jsonb_array_elements(v_batch.rows) as r
             cross join (select array_agg(m.column_name) from unnest(v_manual) as m where (m.table_name, m.operation) = (v_batch.table, 'update')) as s (names);
             v_alarms := v_alarms || array(
@@ -67,7 +66,8 @@ begin
     end loop;
     -- A row may have needed an address that a later change has freed.
     for v_json in select core.apply_changes((f ->> 'table')::regclass, array[f], true) from unnest(v_failed) as f loop
-        raise warning 'Could not carry over a row of core.%: %', concat_ws(' for the alert ', v_json ->> 'table', v_json #>> '{row,alert_id}'), v_json ->> 'problem';
+        raise warning 'Could not carry over a row of %', core.describe_refusal((v_json ->> 'table')::regclass, v_json)
+        using errcode = 'integrity_constraint_violation';
     end loop;
     perform set_config('saferoute.records', '', true);
 

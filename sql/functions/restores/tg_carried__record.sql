@@ -9,7 +9,6 @@ declare
     v_key jsonb;
     v_user_id uuid;
     v_columns text;
-    v_now constant timestamptz := clock_timestamp();
     v_fields jsonb;
 begin
     if tg_argv[1] = '{}' then
@@ -45,20 +44,12 @@ begin
         -- The JSON form of a geometry rounds its coordinates.
         execute format('select %s from (select $1.*) as t', core.row_as_json(tg_relid)) into v_new using new;
     end if;
-    select jsonb_object_agg(f.key, jsonb_build_array(extract(epoch from v_now), f.value)) into v_fields
+    select jsonb_object_agg(f.key, f.value) into v_fields
     from jsonb_each(v_new) as f
     where case when tg_argv[1] = '{}' then f.value is distinct from v_old -> f.key else f.key = any(tg_argv[1]::text[]) end;
-    insert into core.decisions as d (table_name, row_key, user_id, action, fields, decided_at)
-    select
-        tg_table_name, v_key, v_user_id,
-        case tg_op when 'INSERT' then 'add' when 'UPDATE' then 'change' else 'remove' end, coalesce(v_fields, '{}'), v_now
-    where v_fields is not null or tg_op = 'DELETE'
-    on conflict (table_name, row_key) do update set
-        user_id = excluded.user_id,
-        action = case when (d.action, excluded.action) = ('add', 'change') then 'add' else excluded.action end,
-        fields = case when excluded.action = 'change' then d.fields || excluded.fields else excluded.fields end,
-        -- After a failover, the clock can be behind the last decision.
-        decided_at = greatest(excluded.decided_at, d.decided_at + interval '1 microsecond');
+    perform core.store_decision(
+        tg_table_name, v_key, v_user_id, case tg_op when 'INSERT' then 'add' when 'UPDATE' then 'change' else 'remove' end, v_fields
+    );
     return null;
 end
 $$;

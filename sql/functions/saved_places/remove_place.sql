@@ -3,6 +3,7 @@ language sql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 delete from core.saved_places as s where s.user_id = p_user_id and s.place_id = p_place_id;
+select ops.record_revocation('saved_places', jsonb_build_object('place_id', p_place_id, 'user_id', p_user_id));
 select ops.forget_responses(p_user_id, p_place_id);
 $$;
 

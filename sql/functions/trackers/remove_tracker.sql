@@ -12,6 +12,9 @@ update core.trackers as t set
             and exists (select from core.alerts as a where a.user_id = p_user_id and a.ended_at is null)
     )
 where t.tracker_id = p_tracker_id and t.user_id = p_user_id and t.revoked_at is null;
+select ops.record_revocation(
+    'trackers', jsonb_build_object('tracker_id', p_tracker_id, 'user_id', p_user_id), '{digest,revoked_at}'
+);
 $$;
 
 comment on function core.remove_tracker(uuid, uuid, boolean) is

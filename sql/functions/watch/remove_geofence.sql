@@ -7,6 +7,9 @@ declare
 begin
     delete from core.geofences as g
     where g.journey_id = p_journey_id and g.user_id = p_user_id and g.geofence_id = p_geofence_id;
+    perform ops.record_revocation(
+        'geofences', jsonb_build_object('journey_id', p_journey_id, 'geofence_id', p_geofence_id, 'user_id', p_user_id)
+    );
     update core.watches as w set crossed_at = (
         select min(g.crossed_at) from core.geofences as g where g.journey_id = p_journey_id
     )

@@ -11,6 +11,9 @@ begin
     if not found then
         perform core.fail('SR096', format('share %s', coalesce(p_share_id::text, 'null')));
     end if;
+    perform ops.record_revocation(
+        'journey_shares', jsonb_build_object('share_id', p_share_id, 'user_id', p_user_id), '{revoked_at}'
+    );
     perform core.publish('journey:' || v_share.journey_id, json_build_object(
         'type', 'revoked',
         'topic', 'journey:' || v_share.journey_id,

@@ -36,8 +36,44 @@ create table if not exists core.manual_changes (
     table_name text,
     operation text,
     column_name text default '',
+    has_keys boolean not null default false,
     primary key (changed_at, table_name, operation, column_name)
 );
-comment on table core.manual_changes is 'The statements that deleted or updated rows of core.carried_tables from outside the platform''s functions and commands, and the repairs of tables.';
+comment on table core.manual_changes is 'The statements that deleted or updated rows of core.carried_tables by hand or in a migration, and the repairs of tables.';
 comment on column core.manual_changes.changed_at is 'When the statement began. A restore to this time is just before it.';
 comment on column core.manual_changes.column_name is 'A column whose value an update changed; empty if unknown, or for a deletion.';
+comment on column core.manual_changes.has_keys is 'Whether the statement''s rows were noted in core.manual_rows.';
+
+create table if not exists core.manual_rows (
+    table_name text,
+    row_key jsonb,
+    noted_at timestamptz,
+    user_id uuid,
+    operation text not null check (operation in ('insert', 'update', 'delete')),
+    fields jsonb,
+    migration text,
+    primary key (table_name, row_key, noted_at)
+);
+comment on table core.manual_rows is 'The rows that the statements of core.manual_changes touched, until they are repaired.';
+comment on column core.manual_rows.table_name is 'The table in schema core.';
+comment on column core.manual_rows.row_key is 'The row''s primary key.';
+comment on column core.manual_rows.noted_at is 'When the statement ended. All its rows have the same time.';
+comment on column core.manual_rows.user_id is 'The owner of the row, if it has one.';
+comment on column core.manual_rows.operation is 'An update of the key counts as a "delete" and an "insert".';
+comment on column core.manual_rows.fields is 'For each updated column, a pair of its old and new value, or null if a backup and core.decisions give the right one.';
+comment on column core.manual_rows.migration is 'The checksum of the migration that made the change, if one did.';
+create index if not exists manual_rows_user on core.manual_rows (user_id);
+create index if not exists manual_rows_time on core.manual_rows (noted_at);
+
+alter table core.manual_rows enable row level security;
+drop policy if exists every_row on core.manual_rows;
+create policy every_row on core.manual_rows to saferoute_owner using (true);
+
+create or replace view core.shown_manual_rows as
+select m.* from core.manual_rows as m
+where m.table_name in ('users', 'contacts', 'saved_places');
+comment on view core.shown_manual_rows is 'What a data export shows of core.manual_rows, for the reasons of core.shown_decisions.';
+
+insert into core.user_data (relation, user_column, erase_order, description, secrets, shown_as) values
+('core.manual_rows', 'user_id', 98, 'When an operator changed your account, contacts or places by hand.', '{fields}', 'shown_manual_rows')
+on conflict (relation) do update set description = excluded.description, secrets = excluded.secrets, shown_as = excluded.shown_as;

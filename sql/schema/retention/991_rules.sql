@@ -84,6 +84,12 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
         and r.contact_id = t.contact_id and r.address_digest = t.address_digest and r.recorded_at >= t.recorded_at)', true
 ),
 ('manual_changes', '{core.manual_changes}', 'When a DBA changed which table by hand, without any value', '1 year', 'after the statement', 'changed_at < $1', true),
+(
+    'manual_rows', '{core.manual_rows}',
+    'For repairs: the ids of rows that a DBA or a migration changed, and the overwritten values of walks, alerts and messages', '36 days',
+    'after the statement, or as long as backups',
+    'noted_at < least($1, now() - (select r.kept_for from core.retentions as r where r.name = ''decisions''))', true
+),
 ('deleted_accounts', '{core.deleted_accounts}', 'The id of a deleted account', '1 day', 'after its erasure was verified', 'erased_at < $1', true),
 -- Count from the removal, because a hidden alert delays the erasure, and the walker could see the row stay longer.
 (

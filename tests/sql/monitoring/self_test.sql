@@ -23,7 +23,7 @@ create function pg_temp.row_counts() returns setof text language sql as $$
 select c.relname || ' ' || (xpath('//n/text()', query_to_xml(format('select count(*) as n from %s', c.oid::regclass), false, true, '')))[1]::text
 from pg_class as c
 where c.relnamespace = 'core'::regnamespace and c.relkind = 'r' and not c.relispartition
-    and c.relname <> 'manual_changes' -- It notes this file's own updates.
+    and c.relname not in ('manual_changes', 'manual_rows') -- They note this file's own updates.
 $$;
 create temporary table before as select pg_temp.row_counts();
 

@@ -1,0 +1,24 @@
+create or replace function core.describe_refusal(p_table regclass, p_change jsonb) returns text
+language plpgsql stable strict parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_row constant jsonb := p_change -> 'row';
+    v_person text := coalesce(v_row ->> 'user_id', v_row ->> 'person_id', p_change ->> 'user_id');
+    v_others text;
+begin
+    if v_person is null and v_row ? 'alert_id' then
+        select a.user_id into v_person from core.alerts as a where a.alert_id = (v_row ->> 'alert_id')::uuid;
+    elsif p_table = to_regclass('core.users') then
+        select string_agg(u.user_id::text, ' and ') into v_others from core.users as u
+        where (u.phone = v_row ->> 'phone' or u.email = v_row ->> 'email') and u.user_id::text <> v_person;
+    end if;
+    return concat(
+        core.qualified_name(p_table), ' for the alert ' || (v_row ->> 'alert_id'), ', person ' || v_person, ': ',
+        coalesce('the account ' || v_others || ' has the same address', p_change ->> 'problem')
+    );
+end
+$$;
+
+comment on function core.describe_refusal(regclass, jsonb) is
+'Says whose row a repair or restore could not write, and why. It names people only by their ids.';

@@ -1,0 +1,196 @@
+"""A repair or restore corrects only what the accident touched, and undoes no revocation."""
+
+import psycopg
+import pytest
+
+from tests.support.restores import CODES, HOOK, PEOPLE, SOS, WALK, WRONG_NUMBER, World
+
+EXTEND = "api.extend_watch(tests.walk_id(), date_trunc('hour', now()) + interval '4 hours')"
+DEADLINE = "select expected_at from core.watches"
+MUM = "'00000000-0000-7000-8000-000000000011'"
+MIGRATE = """set application_name = 'saferoute migrate';
+    insert into core.migrations (number, name, checksum) values (9000, '9000_faulty', 'abc');
+    {}; update core.migrations set finished_at = now() where number = 9000;
+    reset application_name"""
+WITHDRAWN = "update core.contacts set state = 'withdrawn'"
+ACCEPTED = "core.contacts where state = 'accepted' and name = 'Mum'"
+TRACKER = ("api.remove_tracker(tests.id(5))", "core.trackers where digest is not null")
+REVOCATIONS = [
+    (
+        "update core.journey_shares set revoked_at = now()",
+        "api.revoke_share('{share}')",
+        "core.journey_shares where revoked_at is null",
+    ),
+    ("update core.trackers set revoked_at = now(), digest = null", *TRACKER),
+    ("delete from core.trackers", *TRACKER),
+    (WITHDRAWN, "api.withdraw_contact(tests.sent_token('+442079460123'))", ACCEPTED),
+    (WITHDRAWN, f"tests.mum(), api.leave_walker({MUM})", ACCEPTED),
+    (
+        "delete from core.notification_endpoints",
+        "api.remove_endpoint(tests.id(7))",
+        "core.notification_endpoints",
+    ),
+    ("delete from core.saved_places", "api.remove_place(tests.id(3))", "core.saved_places"),
+    (
+        "delete from core.geofences",
+        "api.remove_geofence(tests.walk_id(), tests.id(3))",
+        "core.geofences",
+    ),
+    (
+        "delete from core.contact_messengers",
+        "api.disconnect_messenger(tests.sent_token('+442079460123'), 'telegram')",
+        "core.contact_messengers",
+    ),
+    (
+        "update core.alert_settings set reset_due_at = null",
+        "api.stop_code_reset()",
+        "core.alert_settings where reset_due_at is not null",
+    ),
+    (
+        "update core.incident_reports set state = 'withdrawn', geom = null",
+        "api.withdraw_incident_report(tests.id(3))",
+        "core.incident_reports where state <> 'withdrawn'",
+    ),
+    (
+        "update core.api_keys set revoked_at = now()",
+        "1; reset role; select ops.revoke_api_key(tests.id(3))",
+        "core.api_keys where revoked_at is null",
+    ),
+]
+POSSESSIONS = f"""
+select core.save_place(tests.walker(), tests.id(3), 'Gym', core.position(1, 2));
+update core.alert_settings set reset_due_at = now() + interval '1 day';
+insert into core.api_keys (api_key_id, name, contact, digest, scopes)
+values (tests.id(3), 'app', 'a@b.example', sha256('key'), array['routes']);
+insert into core.incident_reports (report_id, user_id, kind, geom, occurred_at)
+values (tests.id(3), tests.walker(), 'robbed', core.position(1, 2), now());
+insert into core.geofences (journey_id, geofence_id, user_id, kind, min_risk)
+values (tests.walk_id(), tests.id(3), tests.walker(), 'risk', 0.5);
+insert into core.contact_messengers select contact_id, address, 'telegram', user_id, language, '1'
+from core.contacts where contact_id = {MUM}"""
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _moment(shared_database):
+    with psycopg.connect(shared_database) as db:
+        world = World(db)
+        world.one(PEOPLE)
+        world.zoe(HOOK, CODES, "api.add_tracker(tests.id(5), 'Phone')", *WALK)
+        world.zoe("api.share_journey(tests.walk_id())")
+        db.execute(POSSESSIONS)
+
+
+@pytest.fixture
+def world(shared_db):
+    return World(shared_db)
+
+
+@pytest.fixture(params=["repair", "restore"])
+def undone(request, world):
+    return getattr(world, f"undone_by_a_{request.param}")
+
+
+@pytest.mark.parametrize(("mistake", "revocation", "in_force"), REVOCATIONS)
+def test_a_revocation_that_changed_nothing_stays(world, undone, mistake, revocation, in_force):
+    share = world.one("select share_id from core.journey_shares")
+    with world.db.transaction(force_rollback=True):
+        with undone():
+            world.db.execute(mistake)
+        assert world.one(f"select count(*) from {in_force}") == 1
+    with undone():
+        world.db.execute(mistake)
+        world.zoe(revocation.format(share=share))
+    assert world.one(f"select count(*) from {in_force}") == 0
+    assert world.warnings == []
+
+
+def test_nobody_revokes_the_missing_row_of_another(world, undone):
+    with undone():
+        world.db.execute("delete from core.trackers")
+        world.zoe("tests.mum(), api.remove_tracker(tests.id(5))")
+    assert world.one("select count(digest) from core.trackers") == 1
+
+
+@pytest.mark.parametrize("mistakes_before", [0, 1, 2])
+def test_the_owner_of_a_damaged_watch_keeps_her_extension(world, undone, mistakes_before):
+    with undone():
+        for number, zone in enumerate(("Asia/Tokyo", "America/Lima", None)):
+            if number == mistakes_before:
+                world.zoe(EXTEND)
+                extended = world.one(DEADLINE)
+            if zone:
+                world.db.execute(f"set timezone = '{zone}'")
+                world.db.execute("update core.watches set expected_at = clock_timestamp()")
+    assert world.one(DEADLINE) == extended
+
+
+def test_a_later_alert_that_was_closed_by_hand_goes_on(world, undone):
+    with undone():
+        world.zoe(SOS)
+        world.db.execute("update core.alerts set state = 'resolved', ended_at = '2020-01-01'")
+    assert "ben alert_sos" in world.sent()
+
+
+def test_a_manual_change_before_the_moment_stays(world, undone):
+    with undone():
+        world.db.execute("update core.alert_settings set reset_due_at = '2020-01-01'")
+    assert world.one("select reset_due_at > now() from core.alert_settings")
+
+
+def test_a_migration_is_no_decision(world, undone):
+    with undone():
+        world.zoe(EXTEND)
+        extended = world.one(DEADLINE)
+        world.db.execute(
+            MIGRATE.format(
+                f"{WRONG_NUMBER}; update core.watches set expected_at = now();"
+                "select core.remove_place(tests.walker(), tests.id(3))"
+            )
+        )
+    assert world.one("select address from core.contacts where name = 'Mum'") == "+442079460123"
+    assert world.one("select count(*) from core.saved_places") == 1
+    assert world.one(DEADLINE) == extended
+
+
+def test_a_migration_that_runs_again_after_a_restore_is_not_undone(world):
+    migration = MIGRATE.format("update core.alerts set time_zone = 'Europe/Paris'")
+    with world.db.transaction(force_rollback=True):
+        world.zoe(SOS)
+        world.db.execute(migration)
+        world.kept = world.one("select core.what_outlives_a_restore(now())")
+    world.db.execute(migration)
+    world.carry_over()
+    assert world.one("select time_zone from core.alerts") == "Europe/Paris"
+
+
+def test_a_mistake_that_the_previous_version_noted_is_undone(world):
+    with world.undone_by_a_restore():
+        world.db.execute("update core.watches set note = 'wrong'")
+        world.db.execute("update core.manual_changes set has_keys = false")
+        world.db.execute("delete from core.manual_rows")
+    assert world.one("select note from core.watches") is None
+
+
+def test_a_repair_brings_back_no_row_that_the_platform_deleted(world):
+    with world.undone_by_a_repair():
+        world.db.execute("set application_name = 'saferoute worker'")
+        world.db.execute("delete from core.outbound_messages where address like 'ben%'")
+        world.db.execute("reset application_name")
+        others = set(world.db.execute("delete from core.outbound_messages returning message_id"))
+    assert set(world.db.execute("select message_id from core.outbound_messages")) == others
+
+
+def test_a_repair_names_the_walker_of_an_alert_that_the_copy_lacks(world):
+    with world.undone_by_a_repair():
+        world.zoe(SOS)
+        world.db.execute("delete from core.alerts")
+    assert f"person {world.one('select tests.walker()')}: the deleted" in world.warnings[0]
+
+
+def test_a_deleted_walk_leaves_no_overwritten_value(world):
+    world.db.execute("update core.journeys set origin = core.position(1, 2)")
+    notes = "select count(*) from core.manual_rows where table_name = 'journeys'"
+    assert world.one(notes) == 1
+    world.zoe("api.end_journey(tests.walk_id(), code => '2580')")
+    world.zoe("api.remove_journey(tests.walk_id())")
+    assert world.one(notes) == 0
