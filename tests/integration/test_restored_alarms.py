@@ -283,6 +283,7 @@ def test_one_unusable_alert_does_not_cost_another(world):
         world.db.execute("select tests.mum(); select api.raise_sos(tests.id(2)); reset role")
         world.db.execute("alter table core.contacts drop column priority cascade")
         world.db.execute("alter table core.alerts alter column cause drop not null")
+        world.db.execute("alter table core.alerts disable trigger _800_note_update")
         world.db.execute("update core.alerts set cause = null where alert_id = tests.id(2)")
     assert "ben alert_sos" in world.sent()
     assert f"core.alerts for the alert {world.one('select tests.id(2)')}" in world.warnings[0]
