@@ -289,11 +289,11 @@ class Server:
         """Run a program of this server's version on its data folder, and return the output."""
         return self._run(program, ["-D", str(self.data), *arguments], failure)
 
-    def execute_offline(self, statements: Sequence[str], failure: str) -> None:
-        """Run one-line statements on a stopped primary. Single-user mode needs no password."""
+    def execute_offline(self, statements: Sequence[str], failure: str) -> str:
+        """Run one-line statements on a stopped primary, with no password. Return the output."""
         options = [f"--{option}" for option in _OFFLINE]
         arguments = ["--single", "-D", str(self.data), *options, "postgres"]
-        self._run("postgres", arguments, failure, "".join(f"{each}\n" for each in statements))
+        return self._run("postgres", arguments, failure, "\n".join(statements) + "\n")
 
     def _run(self, program: str, arguments: Sequence[str], failure: str, stdin: str = "") -> str:
         return programs.run(

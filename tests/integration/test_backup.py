@@ -24,7 +24,7 @@ from ops.database.backups import command as backup
 from ops.database.backups import health as backup_health
 from ops.database.backups.destination import Destination
 from ops.database.backups.pgbackrest import Repository
-from ops.servers import private
+from ops.servers import passwords, private
 from ops.servers.postgres import Server
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
@@ -87,7 +87,7 @@ class Archived:
         self.server.start()
         recovery.wait_until_recovered(self.server, self.server.log.read_text, lambda: True)
         self.server.stop()
-        recovery.finish(self.server, {})
+        recovery.finish(self.server, None)
         self.server.start()
         return way
 
@@ -156,6 +156,21 @@ def test_a_restore_returns_every_table_to_the_target_time(archived: Archived) ->
         assert connection.execute(left).fetchone() == (0,)
     backup.make(archived.repository)
     assert "status: ok" in archived.repository.run("verify", "--output=text", "--verbose")
+
+
+def test_a_login_that_was_dropped_or_disabled_stays_disabled(archived: Archived) -> None:
+    archived.execute('create role "Zoë" login; create role ben login; create role kept login')
+    archived.execute("drop role \"Zoë\"; alter role ben valid until '2020-01-01'")
+    archived.execute("alter role analyst nologin")
+    todays = passwords.of_logins()
+    archived.execute("create role \"Zoë\" login; alter role ben valid until 'infinity'")
+    archived.execute("alter role analyst login")
+    archived.server.stop()
+    unasked, asked = (recovery.finish(archived.server, each) for each in (None, todays))
+    archived.server.start()
+    assert "old passwords: Zoë, " in unasked
+    assert "stay disabled: Zoë, analyst, ben." in asked
+    assert passwords.of_logins().keys() == todays.keys() > {"kept"}
 
 
 def test_the_backup_repository_is_private_and_encrypted(archived: Archived) -> None:

@@ -187,6 +187,13 @@ def test_the_dbas_view_comes_back_or_is_named(world, admin):
         assert (done.returncode, "Not recreated: view public.homes" in done.stdout) == (1, True)
 
 
+def test_a_repair_says_that_a_row_with_an_overwritten_key_stays(world):
+    world.db.execute("update core.saved_places set place_id = tests.id(9), name = 'Wrong'")
+    world.db.commit()
+    assert "overwritten keys" in world.run("repair", "saved_places", "--yes").stdout
+    assert world.one("select count(*) from core.saved_places") == 2
+
+
 def test_a_named_column_is_corrected_only_where_it_was_damaged(world):
     world.zoe("api.extend_watch(tests.walk_id(), now() + interval '2 hours')")
     watches = fingerprint(world.db, "core.watches")

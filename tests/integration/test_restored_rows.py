@@ -12,6 +12,7 @@ MIGRATE = """set application_name = 'saferoute migrate';
     insert into core.migrations (number, name, checksum) values (9000, '9000_faulty', 'abc');
     {}; update core.migrations set finished_at = now() where number = 9000;
     reset application_name"""
+CLOSED = "update core.alerts set state = 'resolved', ended_at = now()"
 WITHDRAWN = "update core.contacts set state = 'withdrawn'"
 ACCEPTED = "core.contacts where state = 'accepted' and name = 'Mum'"
 TRACKER = ("api.remove_tracker(tests.id(5))", "core.trackers where digest is not null")
@@ -131,6 +132,43 @@ def test_a_later_alert_that_was_closed_by_hand_goes_on(world, undone):
     assert "ben alert_sos" in world.sent()
 
 
+@pytest.mark.parametrize(
+    ("answer", "shown"),
+    [
+        ("cancel_sos(tests.id(1), '2580')", "cancelled"),
+        ("resolve_alert(tests.id(1), '2580')", "resolved"),
+        ("cancel_sos(tests.id(1), '9137')", "cancelled"),
+        ("cancel_sos(tests.id(1), '0000')", "active"),
+        ("cancel_sos(tests.id(1), '2580', news => 0)", "active"),
+    ],
+)
+def test_her_answer_to_an_alert_that_was_closed_by_hand_counts(world, undone, answer, shown):
+    def evening(accident):
+        world.zoe(SOS)
+        world.sent()
+        world.db.execute(accident)
+        world.zoe(f"api.{answer}")
+
+    with world.db.transaction(force_rollback=True):
+        evening("select")
+        messages = {*world.sent(), *world.sent_in_the_next_hour()}
+    with undone():
+        evening(CLOSED)
+    assert world.one("select state from core.shown_alerts") == shown
+    assert {*world.sent(), *world.sent_in_the_next_hour()} == messages != set()
+
+
+def test_her_answer_to_a_closed_alert_is_no_all_clear_for_a_later_call(world, undone):
+    with undone():
+        world.zoe(SOS)
+        world.sent()
+        world.db.execute(CLOSED)
+        world.zoe("api.cancel_sos(tests.id(1), '2580')", "api.raise_sos(tests.id(2))")
+    assert world.one("select array_agg(alert_id) = array[tests.id(2)] from core.shown_open_alerts")
+    bens = [each for each in world.sent() if each.startswith("ben")]
+    assert bens == ["ben alert_sos", "ben other_alarm_open"]
+
+
 def test_a_manual_change_before_the_moment_stays(world, undone):
     with undone():
         world.db.execute("update core.alert_settings set reset_due_at = '2020-01-01'")
@@ -194,3 +232,54 @@ def test_a_deleted_walk_leaves_no_overwritten_value(world):
     world.zoe("api.end_journey(tests.walk_id(), code => '2580')")
     world.zoe("api.remove_journey(tests.walk_id())")
     assert world.one(notes) == 0
+
+
+def test_an_overwritten_value_expires_with_its_row(world):
+    def noted_after_expiry(*rules):
+        for rule in (*rules, "manual_rows"):
+            world.one("select ops.expire(1000, %s)", rule)
+        query = "select table_name from core.manual_rows where fields ?| '{geom,address}'"
+        return {name for (name,) in world.db.execute(query)}
+
+    world.zoe("api.raise_sos(tests.id(1), lon => 1, lat => 2)")
+    world.db.execute("update core.alerts set geom = null")
+    world.db.execute("update core.outbound_messages set address = 'x', created_at = '2020-01-01'")
+    with world.db.transaction(force_rollback=True):
+        world.db.execute("update core.alerts set user_id = null")
+        assert noted_after_expiry() == {"alerts", "outbound_messages"}
+    assert noted_after_expiry("messages") == {"alerts"}
+    world.db.execute("update core.alerts set state = 'resolved', ended_at = '2020-01-01'")
+    assert noted_after_expiry("alerts") == set()
+
+
+@pytest.mark.parametrize("person", ["walker", "contact"])
+def test_an_erasure_reaches_overwritten_values_in_the_rows_of_others(world, person):
+    world.zoe("api.raise_sos(tests.id(1), message => 'by the river')")
+    world.sent()
+    mum = world.one(f"select contact_user_id from core.contacts where contact_id = {MUM}")
+    world.db.execute(
+        "update core.alert_deliveries set address = '+12025550100', recipient_id = null"
+    )
+    world.db.execute("update core.inbox_entries set message = '{}'")
+    erased, trace = mum, f"{mum}|442079460123"
+    if person == "walker":
+        erased, trace = world.one("select tests.walker()"), "by the river"
+    notes = "select count(*) from core.manual_rows where fields::text ~ %s and user_id <> %s"
+    assert world.one(notes, trace, erased) > 0
+    world.one("select count(*) from core.erase_user(%s)", erased)
+    assert world.one(notes, trace, erased) == 0
+
+
+@pytest.mark.parametrize(
+    "fault", ["drop table {} cascade", "alter table {} add check (false) not valid"]
+)
+def test_calls_do_not_depend_on_the_notes(world, fault):
+    for table in ("core.manual_rows", "core.manual_changes"):
+        world.db.execute(fault.format(table))
+    world.zoe(EXTEND, TRACKER[0], SOS)
+    assert "ben alert_sos" in world.sent()
+    world.zoe(*["api.cancel_sos(tests.id(1), '2580')"] * 2)
+    assert "ben cancelled" in world.sent()
+    world.zoe("api.end_journey(tests.walk_id(), code => '2580')")
+    world.zoe("api.remove_journey(tests.walk_id())")
+    assert world.one("select count(*) from core.watches") == 0

@@ -145,9 +145,21 @@ def neighbours(shared_database, primary):
         yield world
 
 
+def damage_berts_row(world, table, deletes):
+    first = f"select min(ctid) from core.{table} as t where t::text ~ '{world.berts_ids}'"
+    row = f"where ctid = ({first})"
+    if deletes:
+        assert world.db.execute(f"delete from core.{table} {row}").rowcount == 1
+    elif table in MISTAKES:
+        world.db.execute(f"update core.{table} set {MISTAKES[table]} {row}")
+    else:
+        damage(world.db, table, "overwrite", row)
+
+
+@pytest.mark.parametrize("they_act", ["before", "after"])
 @pytest.mark.parametrize("way", ["repair", "restore"])
 @pytest.mark.parametrize("tables", [MISTAKES, pytest.param(None, marks=pytest.mark.servers)])
-def test_the_damage_of_one_row_leaves_bystanders_as_without_it(neighbours, tables, way):
+def test_the_damage_of_one_row_leaves_bystanders_as_without_it(neighbours, tables, way, they_act):
     world, db = neighbours, neighbours.db
     query = "select table_name from core.carried_tables where table_name <> 'decisions'"
     carried = [name for (name,) in db.execute(query)]
@@ -158,16 +170,14 @@ def test_the_damage_of_one_row_leaves_bystanders_as_without_it(neighbours, table
     # test_repair.py has the positions, whose repair commits.
     every = sorted({name for name, _ in berts} - {"journey_points"} | {"decisions"})
     for table, deletes in product(tables or every, (False, True)):
-        first = f"select min(ctid) from core.{table} as t where t::text ~ '{world.berts_ids}'"
-        row = f"where ctid = ({first})"
         with db.transaction(force_rollback=True):
             with getattr(world, f"undone_by_a_{way}")():
-                bystanders_act(world)
+                if they_act == "before":
+                    bystanders_act(world)
                 rows = lasting_rows(world, carried)
-                if deletes:
-                    assert db.execute(f"delete from core.{table} {row}").rowcount == 1
-                elif table in MISTAKES:
-                    db.execute(f"update core.{table} set {MISTAKES[table]} {row}")
-                else:
-                    damage(db, table, "overwrite", row)
+                damage_berts_row(world, table, deletes)
+                if they_act == "after":
+                    damaged = lasting_rows(world, carried) - rows
+                    bystanders_act(world)
+                    rows = lasting_rows(world, carried) - damaged
             assert outlook(world, carried) == (rows - berts, messages, berts), (table, deletes)

@@ -76,6 +76,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         site.stack.up("--osm", named_town.write(folder))
         site.old = site.secrets()
         site.run("psql", "-U", "postgres", "-c", "alter role operator password 'leaked'")
+        site.run("psql", "-U", "postgres", "-c", "create role leaver login")
         site.moment = site.run("psql", "-Atc", "select now()")
         yield site
     finally:
@@ -119,7 +120,9 @@ def test_the_page_changes_every_secret_and_no_call_fails(site: Site, tmp_path: P
         for _ in range(2)
     ]
     log = tmp_path / "calls"
-    script = "".join(tutorials.blocks("change-secrets", "sh", "how-to"))
+    *routine, session = tutorials.blocks("change-secrets", "sh", "how-to")
+    unchanged = f"grep -qF -e '{site.old['SAFEROUTE_SESSION_SECRET']}' $FILE\n"
+    script = "".join([*routine, f"echo | ({session})\n", unchanged, f"echo yes | ({session})"])
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     command = [sys.executable, TRAFFIC, f"http://127.0.0.1:{site.stack.ports[3]}", *tokens]
     with log.open("ab") as output, subprocess.Popen(command, stdout=output) as traffic:
@@ -150,12 +153,14 @@ def test_a_copy_of_a_moment_before_takes_the_new_passwords(site: Site) -> None:
 
 def test_a_restore_to_a_moment_before_keeps_the_new_passwords_and_the_alert(site: Site) -> None:
     site.run("psql", "-U", "postgres", "-c", "alter role operator password 'new'")
+    site.run("psql", "-U", "postgres", "-c", "drop role leaver", "-c", "alter role worker nologin")
     alert = site.run("psql", "-Atc", OPEN_ALERTS)
     site.run("restore", "--to", site.moment, "--yes")
     assert list(site.stack.processes()) == EVERYTHING
     assert site.run("psql", "-Atc", OPEN_ALERTS) == alert != ""
     site.assert_takes_only_new_passwords()
     site.run("psql", "-U", "operator", "-wc", "select", PGPASSWORD="new")
+    assert site.run("psql", "-Atc", "select 1 from pg_user where usename = 'leaver'") == ""
     site.run("backup", "health")
 
 

@@ -198,14 +198,27 @@ def wait_until_recovered(server: Server, said: Callable[[], str], runs: Callable
         time.sleep(0.2)
 
 
-def finish(server: Server, todays: passwords.Passwords) -> None:
-    """Give a recovered and stopped server today's passwords, and reset its recovery settings.
+def finish(server: Server, todays: passwords.Passwords | None) -> str | None:
+    """Give a recovered and stopped server today's logins, and return a warning about the others.
 
-    A standby cloned from it would inherit those settings, and stop at the old target time.
+    `todays` is None if the replaced database could not be asked.
     """
+    # A standby cloned from this server would inherit these settings, and stop at the old target.
     resets = [f"alter system reset {name}" for name in SETTINGS]
     server.execute_offline(resets, "Could not reset the recovery settings")
-    passwords.set_offline(server, todays)
+    configured = passwords.configured()
+    # The platform cannot start without its own logins, but it needs no analyst.
+    known = set(configured) if todays is None else {*todays, *configured.keys() - {"analyst"}}
+    others = passwords.logins_offline(server) - known
+    passwords.set_offline(server, {**(todays or {}), **configured}, others if todays else ())
+    if not (names := ", ".join(sorted(others))):
+        return None
+    if todays is None:
+        return f"These logins are as they were at the moment, with their old passwords: {names}."
+    return (
+        f"These logins were dropped or disabled after the moment, and stay disabled: {names}. To "
+        "admit one again, run `alter role NAME login`, and give it a new password."
+    )
 
 
 def _refuse_failed(log: str) -> None:

@@ -124,10 +124,10 @@ def _repair(
         with step("Repairing" if commits else "Trying the repair"):
             outcomes = repair_tables.repair(copy, live, plain, gone, commits=commits)
         if commits:
-            dropped.recreate_own(gone)
             with carry_over.warnings_shown(live):
                 resume = "select core.resume_alarms()"
                 upkeep.patiently(live, "Open alerts were skipped", lambda: live.execute(resume))
+            dropped.recreate_own(gone)
     for damage in damages:
         if damage.table.partition_set:
             outcomes += PeriodRepair(copy, live, damage, commits).run()

@@ -45,6 +45,8 @@ group by oid order by max(depth), oid
 _MANUAL = """select table_name, operation, column_name, has_keys, changed_at
 from core.manual_changes where operation <> 'repair'"""
 _NOTED = "select distinct noted_at from core.manual_rows"
+_NEW_KEYS = """select from core.manual_rows
+where table_name = %s and noted_at = any(%s) and operation = 'insert' limit 1"""
 _REPAIR = "select * from core.repair_table(%s, 'earlier', 'known', %s, %s, %s, %s, %s)"
 NOTE = "insert into core.manual_changes (table_name, operation) values (%s, 'repair')"
 _ERASED = """
@@ -227,7 +229,12 @@ def mend(
         if outcome.has_changed and not outcome.refusals:
             live.execute(NOTE, [table.name])
         is_rewound = outcome.brought_back or (damage.everywhere and outcome.corrected)
-        if is_rewound and not table.is_recorded:
+        if outcome.brought_back and live.execute(_NEW_KEYS, [table.name, noted]).rowcount:
+            outcome.remark = (
+                "keeps the rows with overwritten keys too. Delete them: core.manual_rows lists "
+                "each as an insert"
+            )
+        elif is_rewound and not table.is_recorded:
             outcome.remark = "has rows back as they were at the copy's moment"
     return outcomes
 

@@ -146,7 +146,7 @@ def restore(
 def _replace(profile: Profile, old: Path | None) -> None:
     """Replace the data folder with the fetched backup, and recover to the target time."""
     name, primary, supervisor = profile.primary.name, profile.primary.server, profile.supervisor
-    todays = passwords.current()
+    todays = passwords.of_logins()
     _stop_servers(profile)
     if old:
         primary.data.rename(old)
@@ -171,7 +171,9 @@ def _replace(profile: Profile, old: Path | None) -> None:
             raise OperatorError(f"{error} (see {log})") from error
     with step("Giving the roles today's passwords"):
         supervisor.stop_process(name)
-        recovery.finish(primary, todays)
+        warning = recovery.finish(primary, todays)
+    if warning:
+        typer.echo(f"Warning: {warning}", err=True)
 
 
 def _finish(profile: Profile, changed: bool) -> None:

@@ -29,6 +29,9 @@ begin
         perform core.enqueue_task('alarm', 'escalate', '[]');
     elsif core.end_alerts(p_user_id, v_told.alert_id, p_code, p_state, p_said_at) is null then
         return core.refuse_code(p_user_id);
+    elsif v_alert.ended_at is not null then
+        perform ops.record_late_answer(v_alert, p_code, p_state)
+        where core.uncovered_event(v_alert, p_alert_id, p_state, p_news, p_said_at) is null;
     end if;
     v_summary := core.alert_summary(v_told.alert_id, p_alert_id);
     return case when v_summary ->> 'ended_at' is null or v_summary ->> 'state' in (p_state, 'lapsed') then v_summary else core.refuse('SR092') end;

@@ -18,7 +18,9 @@ begin
     delete from core.journey_events as e where e.journey_id = p_journey_id;
     delete from core.watches as w where w.journey_id = p_journey_id;
     delete from core.point_quarantine as q where q.journey_id = p_journey_id;
-    delete from core.manual_rows as m where m.user_id = v_journey.user_id and m.row_key ->> 'journey_id' = p_journey_id::text;
+    if to_regclass('core.manual_rows') is not null then
+        delete from core.manual_rows as m where m.user_id = v_journey.user_id and m.row_key ->> 'journey_id' = p_journey_id::text;
+    end if;
     -- Delete the walk's reports, and the user's data exports that may contain the walk.
     -- Keep data exports that were requested after the walk was removed, because they do not contain it. This function
     -- runs again when an alert that was cancelled under duress ends, and an export that vanished at that moment would

@@ -66,7 +66,7 @@ begin
     for v_table in
         select t.step, t.table_name, t.events, t.part, t.state, t.omitted, to_regclass('core.' || t.table_name) as relation from core.carried_tables as t
         union all
-        select 2, 'opt_outs', '{insert}', null, null, null, null order by 1, 2
+        select 2, unnest('{opt_outs,late_answers}'::text[]), '{insert}', null, null, null, null order by 1, 2
     loop
         return query select core.try_query(
             format(

@@ -40,6 +40,8 @@ begin
             where r.alert_id = v_alert.alert_id and r.contact_id = v_alert.acknowledged_by and r.acknowledged_at is null
                 and (d.alert_id, d.contact_id, d.state) = (r.alert_id, r.contact_id, 'acknowledged')
                 and (d.address = r.address or d.channel = 'live' and d.recipient_id = r.contact_user_id);
+            v_alert := core.apply_late_answer(v_alert.alert_id);
+            continue when v_alert.ended_at is not null;
             perform ops.review_alerts(v_alert.user_id);
             if not exists (select from core.recipient_addresses(v_alert.alert_id)) then
                 raise warning 'The open alert % has no contact to tell. Try to reach its walker.', v_alert.alert_id;

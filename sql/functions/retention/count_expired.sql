@@ -1,5 +1,5 @@
 create or replace function core.count_expired(p_name text) returns bigint
-language plpgsql stable strict parallel safe security invoker
+language plpgsql stable strict parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare

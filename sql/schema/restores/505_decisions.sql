@@ -9,7 +9,7 @@ create table if not exists core.decisions (
     primary key (table_name, row_key)
 );
 comment on table core.decisions is 'What the platform''s functions have lately done to each row of core.carried_tables. Only the newest value of a field is kept, and nothing but the key of a removed row.';
-comment on column core.decisions.table_name is 'The table in schema core, or "opt_outs" for a phone number that replied STOP.';
+comment on column core.decisions.table_name is 'The table in schema core, "opt_outs" for a phone number that replied STOP, or "late_answers" for ops.record_late_answer.';
 comment on column core.decisions.row_key is 'The row''s primary key. For "keep_only", the columns that narrow it to some rows.';
 comment on column core.decisions.user_id is 'The owner of the row, if it has one.';
 comment on column core.decisions.decided_at is 'When the row last changed.';
@@ -74,6 +74,13 @@ select m.* from core.manual_rows as m
 where m.table_name in ('users', 'contacts', 'saved_places');
 comment on view core.shown_manual_rows is 'What a data export shows of core.manual_rows, for the reasons of core.shown_decisions.';
 
-insert into core.user_data (relation, user_column, erase_order, description, secrets, shown_as) values
-('core.manual_rows', 'user_id', 98, 'When an operator changed your account, contacts or places by hand.', '{fields}', 'shown_manual_rows')
-on conflict (relation) do update set description = excluded.description, secrets = excluded.secrets, shown_as = excluded.shown_as;
+insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets, shown_as) values (
+    'core.manual_rows', 'user_id', 28, 'erase_manual_rows',
+    'When an operator changed your account, contacts or places by hand.', '{fields}', 'shown_manual_rows'
+)
+on conflict (relation) do update set
+    erase_order = excluded.erase_order,
+    erase_with = excluded.erase_with,
+    description = excluded.description,
+    secrets = excluded.secrets,
+    shown_as = excluded.shown_as;

@@ -87,8 +87,9 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 (
     'manual_rows', '{core.manual_rows}',
     'For repairs: the ids of rows that a DBA or a migration changed, and the overwritten values of walks, alerts and messages', '36 days',
-    'after the statement, or as long as backups',
-    'noted_at < least($1, now() - (select r.kept_for from core.retentions as r where r.name = ''decisions''))', true
+    'after the statement, or as long as backups. A value goes at most a day after its own row',
+    'noted_at < least($1, now() - (select r.kept_for from core.retentions as r where r.name = ''decisions''))
+        or ctid in (select core.outlived_manual_rows())', true
 ),
 ('deleted_accounts', '{core.deleted_accounts}', 'The id of a deleted account', '1 day', 'after its erasure was verified', 'erased_at < $1', true),
 -- Count from the removal, because a hidden alert delays the erasure, and the walker could see the row stay longer.
