@@ -20,7 +20,8 @@ _ALTER = (
     " loop execute format('alter role %I {}', r.key, r.value); end loop; end $$"
 )
 _LOGINS = (
-    "pg_authid where rolcanlogin and rolconnlimit <> 0 and (rolvaliduntil < now()) is not true"
+    "select rolname, rolpassword from pg_authid"
+    " where rolcanlogin and rolconnlimit <> 0 and (rolvaliduntil < now()) is not true"
 )
 
 
@@ -45,13 +46,13 @@ def of_logins() -> Passwords | None:
         suppress(psycopg.Error),
         psycopg.connect(settings().admin_conninfo, dbname="postgres", options=options) as admin,
     ):
-        return dict(admin.execute(f"select rolname, rolpassword from {_LOGINS}").fetchall())
+        return dict(admin.execute(_LOGINS).fetchall())
     return None
 
 
 def logins_offline(server: Server) -> set[str]:
     """Return the roles that may log in to a stopped primary."""
-    query = f"select encode(convert_to(rolname, 'UTF8'), 'hex') as login from {_LOGINS}"
+    query = _LOGINS.replace("rolname, rolpassword", "encode(textsend(rolname), 'hex') as login")
     said = server.execute_offline([query], "Could not read the database's logins")
     return {bytes.fromhex(name).decode() for name in re.findall(r'login = "(\w+)"', said)}
 

@@ -184,3 +184,14 @@ def test_health_reports_a_dropped_month_until_its_crimes_are_back(db, environmen
     assert is_reported()
     store()
     assert saferoute_here("partitions", "health").returncode == 0
+
+
+def test_a_month_without_retention_has_no_retirement_after_it_is_attached_again(db, environment):
+    with db.transaction():
+        db.execute("set local role saferoute_owner")
+        [[month]] = db.execute("select core.make_period('core.crime_data', '2020-03-09')::text")
+    db.execute(f"alter table core.crime_data detach partition {month}")
+    words = ("partitions", "restore", "crime_data", "2020-03", "--keep-days", "0")
+    assert saferoute_here(*words).returncode == 0
+    query = "select next_retirement_at from ops.partition_health where parent = %s::regclass"
+    assert db.execute(query, ["core.crime_data"]).fetchone() == (None,)

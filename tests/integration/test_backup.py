@@ -24,6 +24,7 @@ from ops.database.backups import command as backup
 from ops.database.backups import health as backup_health
 from ops.database.backups.destination import Destination
 from ops.database.backups.pgbackrest import Repository
+from ops.deployment.local import environment
 from ops.servers import passwords, private
 from ops.servers.postgres import Server
 from ops.servers.sizing import Machine
@@ -171,6 +172,18 @@ def test_a_login_that_was_dropped_or_disabled_stays_disabled(archived: Archived)
     assert "old passwords: Zoë, " in unasked
     assert "stay disabled: Zoë, analyst, ben." in asked
     assert passwords.of_logins().keys() == todays.keys() > {"kept"}
+
+
+def test_settings_that_lack_the_passphrase_get_the_one_in_use(archived, tmp_path) -> None:
+    file = tmp_path / "saferoute.env"
+    environment.write(file, {"SAFEROUTE_SERVERS": str(archived.server.data.parent)})
+    assert environment.settle(file)["SAFEROUTE_BACKUP_PASSPHRASE"] == archived.repository.passphrase
+
+
+def test_verify_refuses_settings_that_could_not_restore(archived) -> None:
+    config = {"SAFEROUTE_BACKUP_CONFIG": str(archived.repository.config)}
+    done = saferoute_here("backup", "verify", SAFEROUTE_BACKUP_PASSPHRASE="other" * 8, **config)
+    assert (done.returncode, "is not the passphrase" in done.stderr) == (2, True)
 
 
 def test_the_backup_repository_is_private_and_encrypted(archived: Archived) -> None:

@@ -17,6 +17,7 @@ from ops.database.backups import beside, repair_periods
 from tests.migration.dump import schema_text
 from tests.support import people, small_city
 from tests.support.command import saferoute_here
+from tests.support.ports import free_port
 from tests.support.restores import HOOK, PEOPLE, SOS, WALK, World
 from tests.support.upkeep import POINTS, day, fingerprint, make_day, owners_environment
 
@@ -192,6 +193,24 @@ def test_a_repair_says_that_a_row_with_an_overwritten_key_stays(world):
     world.db.commit()
     assert "overwritten keys" in world.run("repair", "saved_places", "--yes").stdout
     assert world.one("select count(*) from core.saved_places") == 2
+
+
+def test_a_forgotten_table_is_named_until_it_is_repaired(world, monkeypatch):
+    copy = SimpleNamespace(moment=str(world.moment), server=SimpleNamespace(data="a folder"))
+    monkeypatch.setattr(beside, "find", lambda: copy)
+    dead = str(free_port())  # In a cluster, `check` needs no backups on this machine.
+    cluster = {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{dead}", "SAFEROUTE_PATRONI_PORT": dead}
+    check = partial(world.run, "check", **cluster)
+    warnings = ("manual changes of watches,", "open watches were closed or deleted by hand")
+    world.db.execute("delete from core.watches; delete from core.saved_places")
+    world.db.commit()
+    said = world.run("repair", "saved_places", "--yes").stdout
+    assert ("not repaired: watches." in said, beside.DISCARD in said) == (True, False)
+    said = check().stdout
+    assert all(each in said for each in warnings), said
+    assert beside.DISCARD in world.run("repair", "watches", "--yes").stdout
+    said = check().stdout
+    assert not any(each in said for each in warnings)
 
 
 def test_a_named_column_is_corrected_only_where_it_was_damaged(world):

@@ -215,7 +215,9 @@ def test_a_dropped_table_does_not_cost_the_alert(world, table):
     assert f"core.{table} cannot be read" in " ".join(world.warnings)
 
 
-@pytest.mark.parametrize("mistake", ["delete from core.alerts", "drop table core.alerts cascade"])
+@pytest.mark.parametrize(
+    "mistake", ["truncate core.alerts cascade", "drop table core.alerts cascade"]
+)
 def test_an_alert_that_could_not_be_kept_is_reported(world, mistake):
     world.one(PEOPLE)
     world.zoe(SOS)

@@ -125,6 +125,29 @@ def test_the_owner_of_a_damaged_watch_keeps_her_extension(world, undone, mistake
     assert world.one(DEADLINE) == extended
 
 
+def test_a_deleted_watch_keeps_its_extension(world, undone):
+    with undone():
+        world.zoe(EXTEND)
+        extended = world.one(DEADLINE)
+        world.db.execute("update core.watches set expected_at = now(); delete from core.watches")
+    assert (world.one(DEADLINE), world.warnings) == (extended, [])
+
+
+def test_a_later_alert_that_was_deleted_goes_on(world, undone):
+    with undone():
+        world.zoe(SOS)
+        world.db.execute("delete from core.alerts")
+    assert "ben alert_sos" in world.sent()
+
+
+@pytest.mark.parametrize(("days", "kept"), [(29, 1), (31, 0)])
+def test_a_deleted_watch_is_kept_no_longer_than_a_walk(world, days, kept):
+    world.db.execute("delete from core.watches")
+    world.db.execute(f"update core.manual_rows set noted_at = noted_at - interval '{days} days'")
+    world.one("select ops.expire(1000, 'manual_rows')")
+    assert world.one("select count(deleted_row) from core.manual_rows") == kept
+
+
 def test_a_later_alert_that_was_closed_by_hand_goes_on(world, undone):
     with undone():
         world.zoe(SOS)
@@ -218,10 +241,10 @@ def test_a_repair_brings_back_no_row_that_the_platform_deleted(world):
     assert set(world.db.execute("select message_id from core.outbound_messages")) == others
 
 
-def test_a_repair_names_the_walker_of_an_alert_that_the_copy_lacks(world):
+def test_a_repair_names_the_walker_of_a_row_that_the_copy_lacks(world):
     with world.undone_by_a_repair():
         world.zoe(SOS)
-        world.db.execute("delete from core.alerts")
+        world.db.execute("delete from core.alert_events")
     assert f"person {world.one('select tests.walker()')}: the deleted" in world.warnings[0]
 
 

@@ -104,6 +104,8 @@ def verify() -> None:
     Intact files do not prove that a server can start from them, so test a restore now and then.
     """
     repository = pgbackrest.open_repository()
+    if mismatch := passphrase.mismatch(repository):
+        raise OperatorError(mismatch)
     said = repository.run("verify", "--output=text", "--verbose")
     typer.echo(said.strip())
     if "status: error" in said or re.search(r"(missing|invalid|other): [1-9]", said):

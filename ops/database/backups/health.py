@@ -9,7 +9,7 @@ from typing import Any
 import psycopg
 
 from common.settings import settings
-from ops.database.backups import pgbackrest, timelines
+from ops.database.backups import passphrase, pgbackrest, timelines
 from ops.database.backups.destination import Mirror
 from ops.database.backups.pgbackrest import Backup, Repository
 from ops.shared.errors import OperatorError
@@ -108,14 +108,8 @@ def read(repository: Repository) -> Health:
             "log, and check the database's disk.",
         )
     _check_room(found, repository)
-    wanted = settings().backup_passphrase
-    if wanted and wanted.get_secret_value().strip() != repository.passphrase:
-        found.add_problem(
-            "red",
-            "SAFEROUTE_BACKUP_PASSPHRASE is not the passphrase of the backups, so a copy of the "
-            f"settings cannot restore them. Put back the one in {repository.config}, or run "
-            "`saferoute backup --new-passphrase`.",
-        )
+    if mismatch := passphrase.mismatch(repository):
+        found.add_problem("red", mismatch)
     if mode != "on":
         found.add_problem(
             "red",

@@ -7,6 +7,7 @@ files. Encrypting them anew therefore changes the passphrase of every backup.
 from contextlib import suppress
 from dataclasses import replace
 
+from common.settings import settings
 from ops.database.backups.pgbackrest import STANZA, BackupError, Repository
 from ops.servers import private
 from ops.shared.errors import OperatorError
@@ -21,6 +22,18 @@ def fits(repository: Repository, passphrase: str) -> bool:
     Raises BackupError if the repository cannot be reached.
     """
     return _is_empty(repository) or _read(repository, _INDEXES[0], passphrase) is not None
+
+
+def mismatch(repository: Repository) -> str | None:
+    """Return a complaint if the settings have another passphrase than the one in use."""
+    wanted = settings().backup_passphrase
+    if not wanted or wanted.get_secret_value().strip() == repository.passphrase:
+        return None
+    return (
+        "SAFEROUTE_BACKUP_PASSPHRASE is not the passphrase of the backups, so a copy of the "
+        f"settings cannot restore them. Put back the one in {repository.config}, or run "
+        "`saferoute backup --new-passphrase`."
+    )
 
 
 def refuse_malformed(passphrase: str) -> None:

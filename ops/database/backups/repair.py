@@ -8,7 +8,7 @@ from psycopg.conninfo import make_conninfo
 
 from common.settings import settings
 from common.settings.addresses import host_and_port
-from ops.database.backups import beside, carry_over, dropped, repair_tables
+from ops.database.backups import beside, carry_over, dropped, repair_tables, unrepaired
 from ops.database.backups.repair_periods import PeriodRepair
 from ops.database.backups.repair_tables import BUSY, Outcome, Table, exists
 from ops.shared import console, upkeep
@@ -63,13 +63,14 @@ def repair(
             _refuse_unfit(live, found, column or [])
             outcomes = _repair(copy, live, found, column or [], gone, commits=yes)
             missing = dropped.still_missing(copy, live, gone) if yes else []
+            others = _other_damage(copy, live, found)
     except KeyboardInterrupt:
         raise OperatorError("The repair was interrupted. Run it again.") from None
     except psycopg.Error as error:
         reason = str(error).partition("\n")[0]
         advice = "Run it again." if isinstance(error, BUSY) else "See `saferoute check`."
         raise OperatorError(f"The repair did not finish: {reason}. {advice}") from error
-    _show(outcomes, missing, is_done=yes)
+    _show(outcomes, missing, others, is_done=yes)
 
 
 def _providers_copy(address: str) -> str:
@@ -134,7 +135,15 @@ def _repair(
     return outcomes
 
 
-def _show(outcomes: list[Outcome], missing: list[str], *, is_done: bool) -> None:
+def _other_damage(
+    copy: psycopg.Connection, live: psycopg.Connection, tables: list[Table]
+) -> list[str]:
+    times = [changed_at for *_, changed_at in repair_tables.manual_changes(copy, live)]
+    damaged = unrepaired.tables(live, min(times)) if times else []
+    return sorted(set(damaged) - {each.name for each in tables})
+
+
+def _show(outcomes: list[Outcome], missing: list[str], others: list[str], *, is_done: bool) -> None:
     """Print the counts and the verdict. Exit with 1 if a row or an object has not come back."""
     rows = [
         {
@@ -156,6 +165,8 @@ def _show(outcomes: list[Outcome], missing: list[str], *, is_done: bool) -> None
             typer.echo(f"Refused {count:,} {'row' if count == 1 else 'rows'} of {text}.")
     for name in missing:
         typer.echo(f"Not recreated: {name}. Create it again as the copy has it.")
+    if others:
+        typer.echo(f"Also changed by hand since the moment, and not repaired: {', '.join(others)}.")
     has_changed = any(each.has_changed for each in outcomes)
     if has_changed and not is_done:
         typer.echo("Nothing was changed. Add --yes to repair.")
@@ -170,5 +181,7 @@ def _show(outcomes: list[Outcome], missing: list[str], *, is_done: bool) -> None
             "There is nothing to repair. Check that the copy's moment is before the mistake, or "
             "name an overwritten column with --column."
         )
+    elif is_done and others:
+        typer.echo("Repaired. Keep the copy until you have looked at those other tables.")
     elif is_done:
         typer.echo(f"Repaired. In two minutes, run `saferoute check`, and then `{beside.DISCARD}`.")

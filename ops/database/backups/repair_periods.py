@@ -61,7 +61,7 @@ class PeriodRepair:
         ]
         self.live.execute("drop table pg_temp.batch")
         if self.commits and any(each.has_changed for each in outcomes):
-            self.live.execute(repair_tables.NOTE, [self.damage.table.name])
+            self.live.execute(repair_tables.NOTE, [self._set.removeprefix("core.")])
             if self._set == _CRIMES:
                 risk.refresh(self.live)
         return outcomes

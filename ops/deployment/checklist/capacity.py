@@ -3,18 +3,20 @@
 import asyncio
 import os
 import shutil
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+import psycopg
 from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
 from common.redis.client import Redis
 from common.redis.failures import describe
 from common.settings import Settings, environment_file
-from ops.database.backups import beside, pgbackrest
+from ops.database.backups import beside, pgbackrest, recovery, unrepaired
 from ops.database.backups import health as backup_health
-from ops.deployment.checklist.context import TIMEOUT_S, Verdicts, own_profile
+from ops.deployment.checklist.context import TIMEOUT_S, Verdicts, connect, own_profile
 from ops.deployment.install.findings import Level
 from ops.servers.postgres import SYSTEM_STATE
 
@@ -99,6 +101,15 @@ def disks(values: Settings) -> Verdicts:
             yield level, f"{text}: make room (docs/how-to/disk-nearly-full.md)"
 
 
+def _advice_on(copy: beside.Copy) -> str:
+    removal = f"remove it with `{beside.DISCARD}`"
+    if copy.moment != recovery.LATEST:
+        with suppress(psycopg.OperationalError), connect() as connection:
+            if names := ", ".join(unrepaired.tables(connection, copy.moment)):
+                return f"first look at the unrepaired manual changes of {names}, and then {removal}"
+    return removal
+
+
 def backups(values: Settings) -> Verdicts:
     """Check that backups are recent and kept elsewhere, and that the next one fits."""
     if values.own_servers:
@@ -106,7 +117,7 @@ def backups(values: Settings) -> Verdicts:
         return
     if copy := beside.find():
         text = f"a copy of {copy.moment} is in {copy.server.data}, and erasures do not reach it"
-        yield "warning", f"{text}: remove it with `{beside.DISCARD}`"
+        yield "warning", f"{text}: {_advice_on(copy)}"
     if values.backup_config is None and values.patroni_port is not None:
         yield (
             "warning",

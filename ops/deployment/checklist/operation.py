@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from common.providers.providers_file import ProvidersFileError
 from common.providers.senders import senders
 from common.settings import Settings
+from ops.database.backups import unrepaired
 from ops.database.schema import drift, installed, sources
 from ops.deployment import cluster_state
 from ops.deployment.checklist.context import Verdicts, connect, own_profile
@@ -100,6 +101,13 @@ def own_changes(_: Settings) -> Verdicts:
             return
         found = connection.execute("select level, says from ops.own_changes()").fetchall()
         spaces = connection.execute(_TABLESPACES).fetchall() if own_profile() else []
+        alarms = unrepaired.alarms(connection)
+    for table, count in alarms.items():
+        text = (
+            f"open {table} were closed or deleted by hand in the last day ({count:,}). If that was "
+            "a mistake, repair it now: see docs/how-to/back-up-and-restore.md"
+        )
+        found.append(("warning", text))
     for (name,) in spaces:
         text = (
             f"every standby and restored copy on this machine would share the folder of the "

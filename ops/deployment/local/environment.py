@@ -11,6 +11,7 @@ from dotenv import dotenv_values
 
 from common.settings import settings
 from ops.database.backups import archiving
+from ops.database.backups.pgbackrest import Repository
 from ops.deployment.local import public, scaling
 from ops.servers import postgres as cluster
 from ops.servers import private
@@ -35,6 +36,7 @@ DEVELOPMENT = ("SAFEROUTE_OUTBOX_DIRECTORY", "SAFEROUTE_JWT_SECRET", "SAFEROUTE_
 They are removed from a public server's settings file, together with the settings that select the
 stand-in (mock) AI provider.
 """
+_PASSPHRASE = "SAFEROUTE_BACKUP_PASSPHRASE"  # noqa: S105
 _MODELS = "SAFEROUTE_AI_PROVIDER"
 
 
@@ -147,8 +149,10 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
         servers = cluster.servers_folder(folder)
         cluster.make_parent(servers)
         wanted["SAFEROUTE_SERVERS"] = str(servers)
-    configuration = str(archiving.configuration(Path(wanted["SAFEROUTE_SERVERS"])))
-    return {"SAFEROUTE_BACKUP_CONFIG": configuration, **wanted}
+    config = archiving.configuration(Path(wanted["SAFEROUTE_SERVERS"]))
+    if _PASSPHRASE not in known and config.exists():  # A new one would not open the backups.
+        wanted[_PASSPHRASE] = Repository(config).passphrase or wanted[_PASSPHRASE]
+    return {"SAFEROUTE_BACKUP_CONFIG": str(config), **wanted}
 
 
 def _is_without_gateway(known: Mapping[str, str]) -> bool:

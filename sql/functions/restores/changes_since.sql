@@ -12,7 +12,12 @@ as $$
 declare
     -- A transaction commits a little after the time that it stores, and a last message is sent a little after the end.
     v_since constant timestamptz := p_moment - interval '1 hour';
-    v_ended_by_hand constant text := $q$select row_key ->> %L from core.manual_rows where table_name = %L and noted_at > $1 and fields #> '{ended_at,0}' = 'null'$q$;
+    v_ended_by_hand constant text := $q$select row_key ->> %L from core.manual_rows where table_name = %L and noted_at > $1 and 'null' in (fields #> '{ended_at,0}', deleted_row -> 'ended_at')$q$;
+    v_with_deleted constant text := $q$(
+        table core.%1$I union all
+        select k.* from core.deleted_rows(%1$L, %2$L) as m, jsonb_populate_record(null::core.%1$I, m.deleted_row) as k
+        where not exists (select from core.%1$I as t where %3$s)
+    )$q$;
     v_notes constant text := $q$ || jsonb_build_object('manual rows', (
         select jsonb_agg(m) from core.manual_rows as m where m.table_name = %L and m.row_key = %s and m.noted_at > $1
     ))$q$;
@@ -81,8 +86,10 @@ begin
                 'select %s - %L::text[] %s from %s as t where %s',
                 coalesce(core.row_as_json(v_table.relation), 'null'), coalesce(v_table.omitted, '{}'),
                 case when v_noted -> 'rows' ? v_table.table_name then format(v_notes, v_table.table_name, core.key_as_json(v_table.relation)) end,
-                case v_table.table_name
-                    when 'journey_points' then '(select p.* from core.journeys as j, unnest(core.recent_points(j, ''infinity'', true)) as p where j.journey_id = any($3))'
+                case
+                    when v_table.table_name = 'journey_points' then '(select p.* from core.journeys as j, unnest(core.recent_points(j, ''infinity'', true)) as p where j.journey_id = any($3))'
+                    when v_noted -> 'rows' ? v_table.table_name and v_table.table_name in ('alerts', 'watches', 'journeys')
+                        then format(v_with_deleted, v_table.table_name, p_moment, coalesce((select core.same_key(v_table.relation, 'p')), 'true'))
                     else 'core.' || v_table.table_name
                 end, v_table.state
             ),

@@ -26,8 +26,12 @@ begin
             )
         $q$, v_table.relation, v_table.same_key, v_table.is_anonymous) using v_table.table_name;
     end loop;
+    return query select m.ctid from core.manual_rows as m
+    inner join ops.retentions as r on r.name = case m.table_name when 'alerts' then 'alerts' else 'walks' end
+    where m.deleted_row is not null and m.noted_at < now() - r.kept_for;
 end
 $$;
 
 comment on function core.outlived_manual_rows() is
-'Finds the overwritten values in core.manual_rows whose own row is gone, or has been anonymised by the platform.';
+'Finds the overwritten values in core.manual_rows whose own row is gone or has been anonymised by the platform, and '
+'the deleted rows that would have expired by now.';

@@ -35,14 +35,16 @@ begin
     end if;
     execute format($q$
         with noted as (
-            insert into core.manual_rows (table_name, row_key, noted_at, user_id, operation, fields, migration)
+            insert into core.manual_rows (
+                table_name, row_key, noted_at, user_id, operation, fields, migration, deleted_row
+            )
             select
                 $1, row_key, $2, (coalesce(o.fields, n.fields) ->> 'user_id')::uuid,
                 case when n.fields is null then 'delete' when o.fields is null then 'insert' else 'update' end,
                 (
                     select jsonb_object_agg(f.key, case when $3 then jsonb_build_array(o.fields -> f.key, f.value) end)
                     from jsonb_each(n.fields) as f where f.value <> o.fields -> f.key
-                ), $4
+                ), $4, case when $5 = 'delete' and o.fields -> 'ended_at' = 'null' then o.fields end
             from (%1$s old_rows as t offset 0) as o full join (%1$s %2$s offset 0) as n using (row_key)
             where o.fields is distinct from n.fields
             returning fields

@@ -47,7 +47,7 @@ select
         and coalesce(a.keep_until, '-infinity') <= now(), false
     ) as is_due,
     case
-        when p.period is not null then greatest(p.upper_bound + k.retention, a.keep_until)
+        when p.period is not null and k.retention is not null then greatest(p.upper_bound + k.retention, a.keep_until)
     end as due_at
 from standing as p
 full outer join newest as a on p.parent = a.parent and p.lower_bound = a.lower_bound

@@ -189,14 +189,14 @@ problems as (
             (
                 2, f.missing_ahead <> '{}',
                 format(
-                    'Periods are missing between now and the last one (%s, the first is %s). Run saferoute partitions maintain.',
+                    'Periods are missing between now and the last one (%s, the first is %s). Run saferoute partitions maintain. saferoute repair brings back dropped rows.',
                     cardinality(f.missing_ahead), to_char(f.missing_ahead[1] at time zone 'UTC', f.written)
                 )
             ),
             (
                 2, f.missing_behind <> '{}',
                 format(
-                    'Periods for late rows are missing (%s, the first is %s). Run saferoute partitions maintain, or restore what was detached.',
+                    'Periods for late rows are missing (%s, the first is %s). Run saferoute partitions maintain, or restore what was detached. saferoute repair brings back dropped rows.',
                     cardinality(f.missing_behind), to_char(f.missing_behind[1] at time zone 'UTC', f.written)
                 )
             ),
@@ -289,7 +289,7 @@ problems as (
         'core.crime_data'::regclass,
         2,
         format(
-            'Crimes are gone without an archive (%s, of %s). Import their files again, or see docs/how-to/keep-partitions-healthy.md.',
+            'Crimes are gone without an archive (%s, of %s). Use saferoute repair, import their files again, or see docs/how-to/keep-partitions-healthy.md.',
             sum(l.crimes), string_agg(to_char(l.lower_bound at time zone 'UTC', 'YYYY-MM'), ', ')
         )
     from ops.lost_crimes() as l

@@ -52,6 +52,7 @@ create table if not exists core.manual_rows (
     operation text not null check (operation in ('insert', 'update', 'delete')),
     fields jsonb,
     migration text,
+    deleted_row jsonb,
     primary key (table_name, row_key, noted_at)
 );
 comment on table core.manual_rows is 'The rows that the statements of core.manual_changes touched, until they are repaired.';
@@ -62,6 +63,7 @@ comment on column core.manual_rows.user_id is 'The owner of the row, if it has o
 comment on column core.manual_rows.operation is 'An update of the key counts as a "delete" and an "insert".';
 comment on column core.manual_rows.fields is 'For each updated column, a pair of its old and new value, or null if a backup and core.decisions give the right one.';
 comment on column core.manual_rows.migration is 'The checksum of the migration that made the change, if one did.';
+comment on column core.manual_rows.deleted_row is 'The whole row, if it was an open alert, watch or walk. Those change too often for a backup to have them right.';
 create index if not exists manual_rows_user on core.manual_rows (user_id);
 create index if not exists manual_rows_time on core.manual_rows (noted_at);
 
@@ -76,7 +78,7 @@ comment on view core.shown_manual_rows is 'What a data export shows of core.manu
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets, shown_as) values (
     'core.manual_rows', 'user_id', 28, 'erase_manual_rows',
-    'When an operator changed your account, contacts or places by hand.', '{fields}', 'shown_manual_rows'
+    'When an operator changed your account, contacts or places by hand.', '{fields,deleted_row}', 'shown_manual_rows'
 )
 on conflict (relation) do update set
     erase_order = excluded.erase_order,

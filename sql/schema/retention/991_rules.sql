@@ -86,8 +86,8 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ('manual_changes', '{core.manual_changes}', 'When a DBA changed which table by hand, without any value', '1 year', 'after the statement', 'changed_at < $1', true),
 (
     'manual_rows', '{core.manual_rows}',
-    'For repairs: the ids of rows that a DBA or a migration changed, and the overwritten values of walks, alerts and messages', '36 days',
-    'after the statement, or as long as backups. A value goes at most a day after its own row',
+    'For repairs: the ids of rows that a DBA or a migration changed, the overwritten values of walks, alerts and messages, and the open walks and alerts that they deleted', '36 days',
+    'after the statement, or as long as backups. A value goes at most a day after its own row expires',
     'noted_at < least($1, now() - (select r.kept_for from core.retentions as r where r.name = ''decisions''))
         or ctid in (select core.outlived_manual_rows())', true
 ),
