@@ -85,6 +85,7 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
     values = settings()
     found: list[ServerStatus] = []
     answers: list[_ServerReport] = []
+    rejection = None
     places = [(*host, False) for host in values.hosts]
     if values.analyst_host not in values.hosts:
         places.append((*values.analyst_host, True))
@@ -94,6 +95,8 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
         try:
             answer = _query_server(host, port, name, is_analysts)
         except psycopg.OperationalError as error:
+            if "password authentication failed" in str(error) and not is_analysts:
+                rejection = error
             gone = ServerStatus(name, "gone", address)
             reason = str(error).strip().splitlines()[0].rpartition(": ")[2]
             gone.add_problem(
@@ -116,6 +119,8 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
         for sentence in seen.here.get("problems", []):
             seen.add_problem(sentence, seen.here["state"])
         found.append(seen)
+    if rejection and all(answer.is_standby for answer in answers):
+        raise rejection  # That server runs, and may well be the primary.
     _compare(found, answers)
     return sorted(found, key=lambda each: each.role != "primary")
 

@@ -36,7 +36,10 @@ def explain_failure(error: psycopg.OperationalError) -> str:
         role = rejected[1]
         name = "admin" if role == settings().admin_user else role.removeprefix("saferoute_")
         setting = f"SAFEROUTE_{name.upper()}_PASSWORD"
-        return f"PostgreSQL rejected the password of {role}: check {setting}"
+        return (
+            f"PostgreSQL rejected the password of {role}: check {setting}, or finish its change "
+            "(docs/how-to/change-secrets.md)"
+        )
     return f"cannot use PostgreSQL: {str(error).splitlines()[0]}. See `saferoute status`"
 
 

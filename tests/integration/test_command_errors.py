@@ -1,17 +1,21 @@
 """Commands name the real cause of a wrong password or role."""
 
 import psycopg
+import pytest
 
 from tests.support.command import owners_environment, saferoute_here
 
 
-def test_a_wrong_password_names_its_setting(shared_db: psycopg.Connection) -> None:
+@pytest.mark.parametrize("command", ["cities list", "replicas status"])
+def test_a_wrong_password_names_its_setting(shared_db: psycopg.Connection, command: str) -> None:
     wrong = owners_environment(shared_db) | {"SAFEROUTE_OWNER_PASSWORD": "hunter2"}
-    done = saferoute_here("cities", "list", **wrong)
+    wrong["SAFEROUTE_ANALYST_ADDRESS"] = wrong["SAFEROUTE_DATABASE_HOSTS"]
+    wrong["SAFEROUTE_OWN_SERVERS"] = "true"
+    done = saferoute_here(*command.split(), **wrong)
     assert done.returncode == 2
     assert done.stderr == (
         "saferoute: PostgreSQL rejected the password of saferoute_owner: "
-        "check SAFEROUTE_OWNER_PASSWORD\n"
+        "check SAFEROUTE_OWNER_PASSWORD, or finish its change (docs/how-to/change-secrets.md)\n"
     )
 
 
