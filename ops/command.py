@@ -34,6 +34,7 @@ def saferoute(
         str | None,
         typer.Option(
             metavar="PLATFORM",
+            autocompletion=lambda: ["local", "server", "cluster", "host"],
             help="The platform to act on: `local` (the local profile), `server` (the public "
             "server), `cluster` (that of `make ha-up`), `host` (this host's cluster), or the path "
             "of a settings file.",

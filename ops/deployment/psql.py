@@ -22,6 +22,7 @@ def psql(
         list[str] | None,
         typer.Argument(
             metavar="[SERVER] [OPTIONS OF PSQL]",
+            autocompletion=lambda: [*_SERVERS, "copy"],
             help="`primary` (the default), `standby`, `analysts`, `copy` or a name from "
             "`saferoute replicas status`, and then any options of psql.",
         ),

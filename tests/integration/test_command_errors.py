@@ -4,13 +4,14 @@ import psycopg
 import pytest
 
 from tests.support.command import owners_environment, saferoute_here
+from tests.support.ports import free_port
 
 
 @pytest.mark.parametrize("command", ["cities list", "replicas status"])
 def test_a_wrong_password_names_its_setting(shared_db: psycopg.Connection, command: str) -> None:
     wrong = owners_environment(shared_db) | {"SAFEROUTE_OWNER_PASSWORD": "hunter2"}
     wrong["SAFEROUTE_ANALYST_ADDRESS"] = wrong["SAFEROUTE_DATABASE_HOSTS"]
-    wrong["SAFEROUTE_OWN_SERVERS"] = "true"
+    wrong["SAFEROUTE_PATRONI_PORT"] = str(free_port())
     done = saferoute_here(*command.split(), **wrong)
     assert done.returncode == 2
     assert done.stderr == (

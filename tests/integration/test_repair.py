@@ -159,6 +159,9 @@ def test_a_refused_account_is_named_and_the_others_come_back(world, primary, tmp
     restore("--to", world.moment, "--save", file := tmp_path / "kept")
     with primary.copy("shared", "again"):
         done = restore("--apply", file, SAFEROUTE_DATABASE="again")
+        erasure = world.run("users", "erase", new, "--dry-run", SAFEROUTE_DATABASE="again")
+    assert erasure.returncode == 0, erasure.stderr
+    assert "Reach this person now" in done.stderr
     assert (done.returncode, f"Keep {file}" in done.stdout) == (1, True)
     assert f"person {new}: the account {people.BERT}" in done.stderr
 
@@ -211,6 +214,14 @@ def test_a_forgotten_table_is_named_until_it_is_repaired(world, monkeypatch):
     assert beside.DISCARD in world.run("repair", "watches", "--yes").stdout
     said = check().stdout
     assert not any(each in said for each in warnings)
+
+
+def test_the_plan_of_a_restore_has_one_line_for_a_statement(world, tmp_path):
+    world.db.execute("update core.watches set note = 'wrong', last_seq = 77")
+    world.db.commit()
+    words = ("restore", "--to", world.moment, "--save", tmp_path / "kept")
+    said = world.run(*words, SAFEROUTE_OWN_SERVERS="true").stdout
+    assert re.findall(r"update of core.watches (.*) at", said) == ["(last_seq, note)"]
 
 
 def test_a_named_column_is_corrected_only_where_it_was_damaged(world):

@@ -33,6 +33,9 @@ def test_the_wasted_space_is_what_a_rewrite_frees(own_db, operator) -> None:
     own_db.execute("vacuum full core.notes")
     [[rewritten]] = own_db.execute("select pg_relation_size('core.notes')").fetchall()
     assert wasted == pytest.approx(size - rewritten, rel=0.05)
+    own_db.execute("reset role; select pg_stat_reset()")
+    query = "select live_rows from ops.bloat where relation::text = 'core.notes'"
+    assert operator.execute(query).fetchone() == (5000,)
 
 
 def test_a_queue_of_locks_names_its_cause(own_db, operator) -> None:

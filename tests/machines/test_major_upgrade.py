@@ -116,5 +116,5 @@ def test_an_open_alert_outlives_the_upgrade_and_the_way_back(server: Machine) ->
     call("cancel_sos", alert_id=alert)
 
     # The other tests change the passphrase only with Debian 12's pgBackRest.
-    functions, _, passphrase, _ = tutorials.blocks("change-secrets", "sh", "how-to")
+    functions, _, passphrase, *_ = tutorials.blocks("change-secrets", "sh", "how-to")
     follow(f"{functions}{passphrase}saferoute backup verify\n")

@@ -64,6 +64,11 @@ def test_the_shell_completes_an_option_without_importing_other_commands() -> Non
     assert not modules & {"numpy", "redis", "httpx", "ops.loading", "ops.plan"}
 
 
+@pytest.mark.parametrize(("words", "value"), [("--on se", "server"), ("psql co", "copy")])
+def test_the_shell_completes_platforms_and_servers(words: str, value: str) -> None:
+    assert complete(f"saferoute {words}")[0].split() == [value]
+
+
 def test_a_mistyped_command_gets_a_suggestion() -> None:
     done = saferoute_here("replica")
     assert done.returncode == 2

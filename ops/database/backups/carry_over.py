@@ -82,16 +82,21 @@ class Plan:
             console.show(rows, as_json=False, title="Rows that are carried over")
         if self.without:
             typer.echo(f"Left out: {', '.join(self.without)}.")
+        statements = defaultdict(list)
         for each in self.manual:
-            what = f"core.{each['table_name']}.{each['column_name']}".rstrip(".")
-            outcome = "is before the moment, so this restore does NOT undo it"
-            if self._is_later(each["changed_at"]):
-                outcome = "is undone, except in alerts and walks that began after the moment"
-                if each["column_name"] and each.get("has_keys"):
-                    outcome = "is undone in the rows that it changed"
-            typer.echo(
-                f"The manual {each['operation']} of {what} at {each['changed_at']} {outcome}."
-            )
+            key = each["changed_at"], each["operation"], each["table_name"], each.get("has_keys")
+            statements[key].append(each["column_name"])
+        for (at, operation, table, has_keys), names in statements.items():
+            columns = ", ".join(sorted(filter(None, names)))
+            what = f"core.{table} ({columns})" if columns else f"core.{table}"
+            outcome = "is undone, except in alerts and walks that began after the moment"
+            if not self._is_later(at):
+                outcome = "is before the moment, so this restore does NOT undo it"
+            elif has_keys and columns:
+                outcome = "is undone in the rows that it changed"
+            elif has_keys and table in ("alerts", "watches"):
+                outcome = "is undone, except in ended ones that began after the moment"
+            typer.echo(f"The manual {operation} of {what} at {at} {outcome}.")
         for table, problem in self.problems.items():
             typer.echo(f"Not carried over: core.{table} {problem}.")
 

@@ -133,7 +133,8 @@ def backups(values: Settings) -> Verdicts:
     profile = own_profile()
     if profile and any(profile.servers.glob("primary.before-*")):
         text = "the data from before a restore are still kept, and erasures do not reach them"
-        yield "warning", f"{text}: remove them with `saferoute restore --discard-old`"
+        advice = "settle any refused rows, and then run `saferoute restore --discard-old`"
+        yield "warning", f"{text}: {advice}"
     if profile and profile.destination.url == "local":
         yield (
             "problem",

@@ -15,7 +15,11 @@ begin
     end if;
     return concat(
         core.qualified_name(p_table), ' for the alert ' || (v_row ->> 'alert_id'), ', person ' || v_person, ': ',
-        coalesce('the account ' || v_others || ' has the same address', p_change ->> 'problem')
+        coalesce(
+            'the account ' || v_others || ' has the same address. Reach this person now, because an SOS from the '
+            'newer account does not go to the contacts of the older one',
+            p_change ->> 'problem'
+        )
     );
 end
 $$;

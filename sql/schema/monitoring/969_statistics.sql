@@ -7,9 +7,9 @@ select
         when w.bytes is not null
             then greatest(c.relpages - ceil(c.reltuples * w.bytes / b.filled_bytes), 0)::bigint * b.page_bytes
     end as wasted_bytes,
-    t.n_live_tup as live_rows,
+    b.live_rows,
     t.n_dead_tup as dead_rows,
-    round(100.0 * t.n_dead_tup / nullif(t.n_live_tup + t.n_dead_tup, 0), 1) as dead_percent,
+    round(100.0 * t.n_dead_tup / nullif(b.live_rows + t.n_dead_tup, 0), 1) as dead_percent,
     greatest(t.last_vacuum, t.last_autovacuum) as vacuumed_at,
     age(c.relfrozenxid) as xid_age
 from pg_catalog.pg_stat_user_tables as t
@@ -20,6 +20,11 @@ cross join
     lateral (
         select
             current_setting('block_size')::bigint as page_bytes,
+            -- A restore or a failover resets the counters, which are then too low until the next analysis.
+            case
+                when coalesce(t.last_analyze, t.last_autoanalyze) is null then greatest(t.n_live_tup, c.reltuples::bigint)
+                else t.n_live_tup
+            end as live_rows,
             (current_setting('block_size')::integer - 24) * coalesce(o.option_value::integer, 100) / 100 as filled_bytes
     ) as b
 where c.relkind <> 'p'
