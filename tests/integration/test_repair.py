@@ -224,6 +224,39 @@ def test_the_plan_of_a_restore_has_one_line_for_a_statement(world, tmp_path):
     assert re.findall(r"update of core.watches (.*) at", said) == ["(last_seq, note)"]
 
 
+def test_a_later_alert_outlives_a_truncation_and_a_repair(world):
+    world.zoe(SOS)
+    world.db.commit()
+    world.db.execute("truncate core.alerts cascade")
+    world.db.commit()
+    done = world.run("repair", "alerts", "--yes")
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "ben alert_sos" in world.sent()
+    world.zoe(SOS)  # Her phone repeats the call.
+    assert world.one("select count(*) from core.owed_messages where due_at < now()") == 0
+
+
+@pytest.mark.parametrize(
+    ("mistake", "table", "code", "said"),
+    [
+        ("drop", "watches", 1, "person {}: the deleted row is newer.*only from a later copy"),
+        ("set session_replication_role = replica; truncate", "alerts", 1, "person {}: the deleted"),
+        ("drop", "alerts", 2, "Make a copy of a later moment"),
+    ],
+)
+def test_an_alarm_that_went_without_a_note_is_not_lost_in_silence(
+    world, mistake, table, code, said
+):
+    world.zoe(*(call.replace("tests.walk_id()", "tests.id(8)") for call in WALK[:2]), SOS)
+    walker = world.one("select tests.walker()")
+    world.db.commit()
+    world.db.execute(f"{mistake} table core.{table} cascade")
+    world.db.commit()
+    done = world.run("repair", table, "--yes")
+    assert re.search(said.format(walker), done.stdout + done.stderr, re.S), done
+    assert done.returncode == code
+
+
 def test_a_named_column_is_corrected_only_where_it_was_damaged(world):
     world.zoe("api.extend_watch(tests.walk_id(), now() + interval '2 hours')")
     watches = fingerprint(world.db, "core.watches")

@@ -215,14 +215,11 @@ def test_a_dropped_table_does_not_cost_the_alert(world, table):
     assert f"core.{table} cannot be read" in " ".join(world.warnings)
 
 
-@pytest.mark.parametrize(
-    "mistake", ["truncate core.alerts cascade", "drop table core.alerts cascade"]
-)
-def test_an_alert_that_could_not_be_kept_is_reported(world, mistake):
+def test_an_alert_that_could_not_be_kept_is_reported(world):
     world.one(PEOPLE)
     world.zoe(SOS)
     with world.undone_by_a_restore():
-        world.db.execute(mistake)
+        world.db.execute("drop table core.alerts cascade")
     assert "open alerts: 1, watches: 0" in world.warnings[-1]
 
 

@@ -17,6 +17,12 @@ WITHDRAWN = "update core.contacts set state = 'withdrawn'"
 ACCEPTED = "core.contacts where state = 'accepted' and name = 'Mum'"
 TRACKER = ("api.remove_tracker(tests.id(5))", "core.trackers where digest is not null")
 REVOCATIONS = [
+    ("delete from core.journey_shares", "api.revoke_share('{share}')", "core.journey_shares"),
+    (
+        "delete from core.incident_reports",
+        "api.withdraw_incident_report(tests.id(3))",
+        "core.incident_reports",
+    ),
     (
         "update core.journey_shares set revoked_at = now()",
         "api.revoke_share('{share}')",
@@ -123,6 +129,21 @@ def test_the_owner_of_a_damaged_watch_keeps_her_extension(world, undone, mistake
                 world.db.execute(f"set timezone = '{zone}'")
                 world.db.execute("update core.watches set expected_at = clock_timestamp()")
     assert world.one(DEADLINE) == extended
+
+
+def test_a_later_alert_outlives_a_truncation_and_a_restore(world):
+    with world.undone_by_a_restore():
+        world.zoe(SOS)
+        world.db.execute("set constraints all immediate; truncate core.alerts cascade")
+    assert "ben alert_sos" in world.sent()
+
+
+def test_a_contact_who_was_added_again_is_explained(world):
+    with world.undone_by_a_repair():
+        world.db.execute("delete from core.contacts where name = 'Ben'")
+        world.zoe("api.add_contact(tests.id(4), 'Ben', 'email', 'ben@mail.example', 'Zoe')")
+    assert "added this contact again, who is now invited" in world.warnings[0]
+    assert "violates" not in str(world.warnings)
 
 
 def test_a_deleted_watch_keeps_its_extension(world, undone):

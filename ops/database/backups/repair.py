@@ -66,6 +66,11 @@ def repair(
             others = _other_damage(copy, live, found)
     except KeyboardInterrupt:
         raise OperatorError("The repair was interrupted. Run it again.") from None
+    except psycopg.errors.ForeignKeyViolation as error:
+        raise OperatorError(
+            f"Nothing was changed, because {error.diag.table_name} refers to rows that the copy "
+            "lacks. Make a copy of a later moment before the mistake, and repair again."
+        ) from error
     except psycopg.Error as error:
         reason = str(error).partition("\n")[0]
         advice = "Run it again." if isinstance(error, BUSY) else "See `saferoute check`."
@@ -165,6 +170,11 @@ def _show(outcomes: list[Outcome], missing: list[str], others: list[str], *, is_
             typer.echo(f"Refused {count:,} {'row' if count == 1 else 'rows'} of {text}.")
     for name in missing:
         typer.echo(f"Not recreated: {name}. Create it again as the copy has it.")
+    if any(each.recreated for each in outcomes):
+        typer.echo(
+            "Apart from people's decisions, rows that were written between the copy's moment and "
+            "the drop come back only from a later copy."
+        )
     if others:
         typer.echo(f"Also changed by hand since the moment, and not repaired: {', '.join(others)}.")
     has_changed = any(each.has_changed for each in outcomes)

@@ -236,7 +236,7 @@ def mend(
             )
         elif is_rewound and not table.is_recorded:
             outcome.remark = "has rows back as they were at the copy's moment"
-            if "ended_at" in table.columns and not is_wide:
+            if "ended_at" in table.columns and not (outcome.recreated or damage.everywhere):
                 outcome.remark += ", and open ones as they were deleted"
     return outcomes
 

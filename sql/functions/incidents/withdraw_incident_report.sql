@@ -3,6 +3,7 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_match constant jsonb := jsonb_build_object('report_id', p_report_id, 'user_id', p_user_id);
     v_report core.incident_reports;
 begin
     update core.incident_reports as r set
@@ -15,11 +16,12 @@ begin
     where r.report_id = p_report_id and r.user_id = p_user_id and r.state <> 'withdrawn';
     select r.* into v_report from core.incident_reports as r where r.report_id = p_report_id and r.user_id = p_user_id;
     if not found then
+        if ops.record_revocation('incident_reports', v_match) then
+            return core.refuse('SR154', format('report %s', p_report_id));
+        end if;
         perform core.fail('SR154', format('report %s', coalesce(p_report_id::text, 'null')));
     end if;
-    perform ops.record_revocation(
-        'incident_reports', jsonb_build_object('report_id', p_report_id, 'user_id', p_user_id), '{state,geom,note,reason}'
-    );
+    perform ops.record_revocation('incident_reports', v_match, '{state,geom,note,reason}');
     return core.incident_summary(v_report);
 end
 $$;

@@ -1,5 +1,5 @@
 create or replace function ops.record_revocation(p_table text, p_match jsonb, p_columns text[] default null)
-returns void
+returns boolean
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
@@ -13,7 +13,7 @@ begin
     if core.is_migrating() or v_user_id = core.self_test_user()
         or to_regclass('core.decisions') is null or to_regclass('core.manual_rows') is null
     then
-        return;
+        return false;
     end if;
     if p_columns is not null then
         execute format(
@@ -35,11 +35,14 @@ begin
         from core.manual_rows as m
         where (m.user_id, m.table_name, m.operation) = (v_user_id, p_table, 'delete')
             and m.row_key @> (p_match - 'user_id');
+        return found;
     end if;
+    return false;
 end
 $$;
 
 comment on function ops.record_revocation(text, jsonb, text[]) is
 'Records a revocation that may have changed nothing, because a manual statement came first. p_match has the row''s '
-'key and user_id. Its p_columns count as decided, and if it was deleted by hand, it counts as removed.';
+'key and user_id. Its p_columns count as decided, and if it was deleted by hand, it counts as removed. '
+'Only then is the result true, and the caller must not raise an error, which would roll the record back.';
 grant execute on function ops.record_revocation(text, jsonb, text[]) to saferoute_api;

@@ -45,6 +45,7 @@ begin
         corrected - count(*) filter (where f.change ->> 'action' = 'change'), v_failed || array_agg(f.change)
     into brought_back, corrected, v_failed
     from unnest(v_refused) as r (change), core.apply_changes(p_table, array[r.change]) as f (change);
+    v_failed := v_failed || array(select core.lost_alarms(v_name) where p_refills);
     refusals := array(select core.describe_refusal(p_table, f.change) from unnest(v_failed) as f (change));
 
     -- Forget what is mended. Otherwise a second repair or a restore would undo a later change to the same value.

@@ -21,6 +21,13 @@ begin
         end if;
         v_key := core.key_as_json(tg_relid);
         v_rows := format('select %s as row_key, %s as fields from', v_key, core.row_as_json(tg_relid));
+    elsif tg_table_name in ('alerts', 'watches', 'journeys') and to_regclass('core.manual_rows') is not null then
+        -- Before a truncation, save the open rows as a deletion does.
+        execute format($q$
+            insert into core.manual_rows (table_name, row_key, noted_at, user_id, operation, deleted_row)
+            select $1, %s, $2, t.user_id, 'delete', %s from %s as t where t.ended_at is null
+        $q$, core.key_as_json(tg_relid), core.row_as_json(tg_relid), tg_relid::regclass)
+        using tg_table_name, clock_timestamp();
     end if;
     -- A migration keeps the decisions in step with their tables, which does not damage them.
     if to_regclass('core.manual_changes') is null or (core.is_migrating() and tg_table_name = 'decisions') then

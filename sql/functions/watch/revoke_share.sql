@@ -3,17 +3,19 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_match constant jsonb := jsonb_build_object('share_id', p_share_id, 'user_id', p_user_id);
     v_share core.journey_shares;
 begin
     update core.journey_shares as s set revoked_at = coalesce(s.revoked_at, now())
     where s.share_id = p_share_id and s.user_id = p_user_id
     returning s.* into v_share;
     if not found then
+        if ops.record_revocation('journey_shares', v_match) then
+            return core.refuse('SR096', format('share %s', p_share_id));
+        end if;
         perform core.fail('SR096', format('share %s', coalesce(p_share_id::text, 'null')));
     end if;
-    perform ops.record_revocation(
-        'journey_shares', jsonb_build_object('share_id', p_share_id, 'user_id', p_user_id), '{revoked_at}'
-    );
+    perform ops.record_revocation('journey_shares', v_match, '{revoked_at}');
     perform core.publish('journey:' || v_share.journey_id, json_build_object(
         'type', 'revoked',
         'topic', 'journey:' || v_share.journey_id,

@@ -91,13 +91,13 @@ begin
             -- Positions are many and never change, so a repair compares them with the copy instead.
             select n.*, v_table.relkind = 'r' and n.tables is not null as has_keys from (
                 values
-                ('_800_note_update', 'update', 'old table old_rows new table new_rows'),
-                ('_800_note_deletion', 'delete', 'old table old_rows'),
-                ('_800_note_truncation', 'truncate', null)
+                ('_800_note_update', 'after update', 'old table old_rows new table new_rows'),
+                ('_800_note_deletion', 'after delete', 'old table old_rows'),
+                ('_800_note_truncation', 'before truncate', null)
             ) as n (name, event, tables)
         loop
             execute format(
-                'create or replace trigger %s after %s on %s %s when (not %s) execute function ops.tg_carried__note(%s)',
+                'create or replace trigger %s %s on %s %s when (not %s) execute function ops.tg_carried__note(%s)',
                 v_note.name, v_note.event, v_table.relation,
                 case when v_note.has_keys then 'referencing ' || v_note.tables end, v_is_ours,
                 case when not v_note.has_keys then '' when v_table.state is null then 'keys' else 'values' end
