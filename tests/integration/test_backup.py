@@ -186,6 +186,12 @@ def test_verify_refuses_settings_that_could_not_restore(archived) -> None:
     assert (done.returncode, "is not the passphrase" in done.stderr) == (2, True)
 
 
+def test_the_same_passphrase_is_not_called_new(archived) -> None:
+    config = str(archived.repository.config)
+    done = saferoute_here("backup", "--new-passphrase", SAFEROUTE_BACKUP_CONFIG=config)
+    assert "UNCHANGED" in done.stdout, done.stderr
+
+
 def test_the_backup_repository_is_private_and_encrypted(archived: Archived) -> None:
     repository = archived.repository.config.parent / "repository"
     assert repository.stat().st_mode & 0o077 == 0

@@ -221,6 +221,7 @@ def test_an_alert_that_could_not_be_kept_is_reported(world):
     with world.undone_by_a_restore():
         world.db.execute("drop table core.alerts cascade")
     assert "open alerts: 1, watches: 0" in world.warnings[-1]
+    assert world.one("select tests.walker()::text") in world.warnings[-1]
 
 
 def test_carrying_over_again_does_not_rewind_an_alert(world):

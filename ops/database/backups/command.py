@@ -53,8 +53,13 @@ def backup(
         return
     repository = pgbackrest.open_repository()
     if new_passphrase:
+        old = repository.passphrase
         passphrase.change(repository, logins.password("backup_passphrase"))
-        typer.echo("All backups now open with the new passphrase only. Replace your copy of it.")
+        typer.echo(
+            "All backups now open with the new passphrase only. Replace your copy of it."
+            if repository.passphrase != old
+            else "The passphrase is UNCHANGED: SAFEROUTE_BACKUP_PASSPHRASE was already in use."
+        )
     if repository.is_standby():
         typer.echo("No backup was made: this server is a standby, and backups run on the primary.")
         return

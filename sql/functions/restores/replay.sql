@@ -89,7 +89,8 @@ begin
     perform core.begin_erasure(p) from unnest(v_digests) as d, core.find_erased(d) as p where p is not null;
     perform core.apply_opt_outs(), core.resume_alarms();
 
-    select count(*) filter (where o.is_alert) as alerts, count(*) filter (where not o.is_alert) as watches into v_batch
+    select count(*) filter (where o.is_alert) as alerts, count(*) filter (where not o.is_alert) as watches,
+        array_to_string((array_agg(distinct o.user_id))[:20], ', ') as walkers into v_batch
     from (
         select true as is_alert, a.alert_id as id, a.user_id from core.alerts as a where a.ended_at is null
         union all
@@ -97,8 +98,8 @@ begin
     ) as o
     where o.id not in (select unnest(v_alarms)) and o.user_id <> core.self_test_user() and core.user_digest(o.user_id) <> all(v_digests);
     if v_batch.alerts + v_batch.watches > 0 and not v_is_stale then
-        raise warning 'Some alarms went back to the restored time (open alerts: %, watches: %). Later ones may be lost. Check `saferoute alerts list`.',
-            v_batch.alerts, v_batch.watches;
+        raise warning 'Some alarms went back to the restored time (open alerts: %, watches: %). Later ones may be lost. Check `saferoute alerts list`. Their walkers include %.',
+            v_batch.alerts, v_batch.watches, v_batch.walkers;
     end if;
     return v_digests;
 end
