@@ -57,7 +57,7 @@ def ask(db: psycopg.Connection, query: str) -> tuple[list[tuple], str]:
         (f"crimes_in({WEST}, '2019-01-01', '2020-01-01')", "0 of the 365 days"),
         (f"crimes_in({WEST}, '2016-08-01', '2016-09-01')", "0 of the 31 days"),
         (f"crimes_in({WEST}, '2019-01-01')", "No crime data cover"),
-        (f"crimes_in({WEST}, '2016-06-01', '2016-05-01')", "No crime data cover"),
+        (f"crimes_in({WEST}, '2016-06-01', '2016-05-01')", "The period is empty"),
         ("crimes_of_city('Town', '2019-01-15')", "0 of the 31 days"),
         ("crimes_of_city('Twon', '2016-03-01')", "Twon on 0 of"),
         ("crimes_of_month('2016-08-01')", "0 of the 31 days"),
@@ -68,6 +68,10 @@ def ask(db: psycopg.Connection, query: str) -> tuple[list[tuple], str]:
         (f"crimes where month = '2016-03-01' and geom && {EAST}", "only 50 % of Town"),
         ("crimes_by_cell_month where month = '2019-01-01'", "months that no crime data cover"),
         ("crimes_by_cell_year where year = 2019", "months that no crime data cover"),
+        ("crimes_by_class_month where month = '2016-12-01' and city = 'Town'", "months that no"),
+        ("crimes_by_class_month where month >= '2019-01-01'", "months that no"),
+        ("crimes_by_area_month where month = '2016-12-01' and layer = 'wards'", "months that no"),
+        ("crimes_by_area_month where month >= '2019-01-01' and area = 'West'", "months that no"),
     ],
 )
 def test_an_empty_answer_comes_with_a_warning(shared_db, source: str, warning: str) -> None:
@@ -75,7 +79,7 @@ def test_an_empty_answer_comes_with_a_warning(shared_db, source: str, warning: s
         rows, warnings = ask(shared_db, f"select count(*) from {source}")
         assert rows == [(0,)]
         assert warning in warnings
-        assert len(warnings.splitlines()) <= 2
+        assert len(warnings.splitlines()) <= 3
 
 
 @pytest.mark.parametrize(
@@ -91,6 +95,24 @@ def test_an_empty_answer_comes_with_a_warning(shared_db, source: str, warning: s
 def test_a_covered_month_needs_no_warning_and_no_partition(shared_db, source: str) -> None:
     shared_db.execute("update core.crime_coverage set area = st_multi(st_expand(area, 1))")
     assert ask(shared_db, f"select count(*) from {source}") == ([(1,)], "")
+
+
+@pytest.mark.parametrize(
+    ("source", "warning"),
+    [
+        ("crimes_by_cell_month where month = '2016-03-01'", "Village on 0 of the 31 days"),
+        ("crimes_by_cell_year where year = 2016", "Village on 0 of the 366 days"),
+        ("crimes_by_class_month where month = '2016-03-01'", "months that no crime data cover"),
+    ],
+)
+def test_the_data_of_one_city_do_not_hide_the_gap_of_another(shared_db, source, warning) -> None:
+    shared_db.execute(
+        "insert into core.cities (name, time_zone, utm_srid, walkable_bounds)"
+        " values ('Village', 'Europe/London', 32630, st_makeenvelope(-1, 51, -0.9, 51.1, 4326))"
+    )
+    assert warning in ask(shared_db, f"select * from {source} and city = 'Village'")[1]
+    covered = "select * from crimes_by_class_month where month = '2016-03-01' and city = 'Town'"
+    assert ask(shared_db, covered)[1] == ""
 
 
 def test_coverage_gives_the_share_and_the_days(shared_db) -> None:

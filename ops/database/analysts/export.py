@@ -110,13 +110,23 @@ def _find(conninfo: str, name: str, wanted: Mapping[str, str | None]) -> View:
         if "city" in given:
             given["city"] = _city(connection, name, given["city"])
         row = connection.execute(_AS_OF).fetchone()
+        conditions = sql.SQL(" and ").join(
+            sql.SQL("{} = {}").format(sql.Identifier(column), sql.Literal(value))
+            for column, value in given.items()
+        )
+        where = sql.SQL("where {}").format(conditions) if given else sql.SQL("")
+        if name.startswith("crimes"):
+            _warn_about_gaps(connection, name, where)
     _warn_about_lag(row[0] if row else None)
-    conditions = [
-        sql.SQL("{} = {}").format(sql.Identifier(column), sql.Literal(value))
-        for column, value in given.items()
-    ]
-    where = sql.SQL("where {}").format(sql.SQL(" and ").join(conditions)) if given else sql.SQL("")
     return View(name, views[name], where)
+
+
+def _warn_about_gaps(connection: psycopg.Connection, view: str, where: sql.Composable) -> None:
+    """Print a view's warnings. That takes a query of its own, because ADBC drops them."""
+    connection.add_notice_handler(lambda notice: typer.echo(f"{notice.message_primary}.", err=True))
+    query = sql.SQL("select count(*) from {} {}").format(sql.Identifier("analytics", view), where)
+    with bar("Looking for gaps in the data"):
+        connection.execute(query)
 
 
 def _city(connection: psycopg.Connection, view: str, typed: str) -> str:

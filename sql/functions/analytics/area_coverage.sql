@@ -4,6 +4,7 @@ create or replace function core.area_coverage(
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan' -- The views call this function for every month.
 set jit = off
 as $$
 declare
@@ -23,7 +24,7 @@ begin
     p_since := coalesce(nullif(p_since, '-infinity'), v_first);
     p_until := coalesce(nullif(p_until, 'infinity'), v_next);
     days := case when p_since < p_until then p_until - p_since else 0 end;
-    if days = 0 or v_first is null then
+    if days = 0 or v_first is null or p_until <= v_first or p_since >= v_next then
         select 0 as share, 0 as covered, '{}'::text[] as names into covered_share, covered_days, sources;
         return;
     end if;

@@ -1,12 +1,16 @@
 create or replace function core.area_sources(p_area geometry)
 returns table (source text, part geometry, period tstzmultirange, published tstzmultirange)
-language sql stable strict parallel safe security invoker
+language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select v.source, st_intersection(v.area, a.public), v.covered_period - analytics.removed_months(z.time_zone), v.covered_period
-from (select st_intersection(p_area, st_union(core.public_reach(c))) from core.cities as c where core.public_reach(c) && p_area) as a (public)
-inner join core.street_coverage as v on v.source <> 'people' and st_intersects(v.area, a.public)
-inner join core.cities as z on z.city_id = v.city_id
+begin
+    -- PL/pgSQL keeps the plan, which the views need for every month.
+    return query
+    select v.source, st_intersection(v.area, a.public), v.covered_period - analytics.removed_months(z.time_zone), v.covered_period
+    from (select st_intersection(p_area, st_union(core.public_reach(c))) from core.cities as c where core.public_reach(c) && p_area) as a (public)
+    inner join core.street_coverage as v on v.source <> 'people' and st_intersects(v.area, a.public)
+    inner join core.cities as z on z.city_id = v.city_id;
+end
 $$;
 
 comment on function core.area_sources(geometry) is

@@ -5,7 +5,7 @@ cost 1000 -- PostgreSQL tests cheap conditions first, so only the months that pa
 as $$
 begin
     if not p_may_have_crimes then
-        perform core.warn_once('time', 'This query includes months that no crime data cover');
+        perform core.warn_once('time', 'This query may include months that no crime data cover');
     end if;
     return p_may_have_crimes;
 end

@@ -1,11 +1,11 @@
 create or replace function analytics.crime_classes_of_month(p_month date)
-returns table (city text, offence_class text, crimes bigint, is_published boolean)
+returns table (city text, offence_class text, crimes bigint, is_published boolean, covered_share real, covered_days integer)
 language sql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
 rows 50
 as $$
 with groups as materialized (
-    select g.city, k.offence_class, g.public_crimes, g.hidden_crimes, g.hidden_crimes >= analytics.smallest_group() as is_shown
+    select g.city, k.offence_class, g.public_crimes, g.hidden_crimes, g.hidden_crimes >= (select analytics.smallest_group()) as is_shown
     from core.crime_groups(p_month, 'month', 5) as g inner join core.crime_categories as k on k.category = g.category
 ),
 -- Groups that are too small to show separately still count in the total, but their sum is rounded down to a multiple of
@@ -22,12 +22,12 @@ sums as (
     group by g.city, g.offence_class
 ),
 covered as materialized (
-    select c.name, v.covered_share > 0 as is_published
+    select c.name, v.covered_share > 0 as is_published, v.covered_share, v.covered_days
     from core.cities as c
     cross join date_trunc('month', p_month::timestamp) as m (first_day)
     cross join lateral core.area_coverage(c.walkable_bounds, m.first_day::date, (m.first_day + interval '1 month')::date) as v
 )
-select v.name, o.offence_class, core.known_count(s.crimes::bigint, v.is_published), v.is_published
+select v.name, o.offence_class, core.known_count(s.crimes::bigint, v.is_published), v.is_published, v.covered_share, v.covered_days
 from covered as v
 cross join (select distinct k.offence_class from core.crime_categories as k) as o
 left join sums as s on s.city = v.name and s.offence_class = o.offence_class

@@ -9,6 +9,7 @@ as $$
 declare
     v_first constant timestamp := date_trunc(p_unit, p_day::timestamp);
     v_next constant timestamp := v_first + ('1 ' || p_unit)::interval;
+    v_reaches constant geometry[] := array(select core.public_reach(c) from core.cities as c);
     v_since timestamptz;
     v_until timestamptz;
 begin
@@ -38,17 +39,19 @@ begin
             and d.source <> 'people'
     ),
     cells as materialized (
-        select b.cell, c.city_id, not st_covers(c.walkable_bounds, x.box) as is_on_border
+        -- Looking up each crime's city is slow, and needed only if several cities are near the cell.
+        select b.cell, (select p.city_id from core.city_of_place(x.box) as p) as city_id, n.reaches
         from (select distinct k.cell from crimes as k) as b
         cross join lateral core.geohash_box(b.cell) as x (box)
-        left join lateral core.city_of_place(x.box) as p on true
-        left join core.cities as c on c.city_id = p.city_id
+        cross join lateral (select array_agg(r.reach) from unnest(v_reaches) as r (reach) where r.reach && x.box) as n (reaches)
     ),
     placed as materialized (
         -- The hidden crimes of a cell stay together. A border could cut off a sliver of the cell, and the city's total
         -- would then show that they happened there.
         select k.cell, k.category, k.source, k.occurred_at, k.is_hidden, case
-            when b.is_on_border and not k.is_hidden then (select p.city_id from core.city_of_place(k.geom) as p) else b.city_id
+            when k.is_hidden then b.city_id
+            when cardinality(b.reaches) > 1 then (select p.city_id from core.city_of_place(k.geom) as p)
+            when b.reaches[1] && k.geom then b.city_id
         end as city_id
         -- A full join cannot be a nested loop, which the planner would choose for rows without statistics.
         from crimes as k full join cells as b on b.cell = k.cell

@@ -6,10 +6,8 @@ language sql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
 rows 200
 as $$
-select core.warn_of_gaps(
-    (select st_union(c.walkable_bounds) from core.cities as c), 'the imported cities', m.first_day::date, (m.first_day + interval '1 month')::date
-)
-from date_trunc('month', p_month::timestamp) as m (first_day);
+select core.warn_of_gaps(c.walkable_bounds, coalesce(c.name, 'any city'), m.first_day::date, (m.first_day + interval '1 month')::date)
+from date_trunc('month', p_month::timestamp) as m (first_day) left join core.cities as c on true;
 
 select g.city, g.cell, g.category, n.crimes, g.geom
 from core.crime_groups(p_month, 'month', 5) as g

@@ -4,9 +4,8 @@ language sql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
 rows 1000
 as $$
-select core.warn_of_gaps(
-    (select st_union(c.walkable_bounds) from core.cities as c), 'the imported cities', make_date(p_year, 1, 1), make_date(p_year + 1, 1, 1)
-);
+select core.warn_of_gaps(c.walkable_bounds, coalesce(c.name, 'any city'), y.first_day, make_date(p_year + 1, 1, 1))
+from make_date(p_year, 1, 1) as y (first_day) left join core.cities as c on true;
 
 select g.city, g.cell, g.category, g.public_crimes, g.geom
 from core.crime_groups(make_date(p_year, 1, 1), 'year', 6) as g

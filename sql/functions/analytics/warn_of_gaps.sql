@@ -7,18 +7,24 @@ declare
     v_hidden text;
 begin
     v_found := core.area_coverage(p_area, p_since, p_until);
-    if v_found.days = 0 then
-        perform core.warn_once('time', format('No crime data cover %s in this period', p_name));
+    if p_since >= p_until then
+        perform core.warn_once('period', 'The period is empty, because until is not later than since');
+    elsif v_found.days = 0 then
+        perform core.warn_once('time ' || p_name, format('No crime data cover %s in this period', p_name));
     elsif v_found.covered_days < v_found.days then
-        perform core.warn_once('time', format(
+        perform core.warn_once('time ' || p_name, format(
             'The crime data cover %s on %s of the %s days%s',
             p_name, v_found.covered_days, v_found.days, ' from ' || to_char(p_since, 'YYYY-MM-DD')
         ));
     end if;
     if v_found.covered_days > 0 and v_found.covered_share < 1 then
         perform core.warn_once(
-            'place', format('The crime data cover only %s %% of %s', round(100 * v_found.covered_share), p_name)
+            'place ' || p_name,
+            format('The crime data cover only %s %% of %s', round(100 * v_found.covered_share), p_name)
         );
+    end if;
+    if not exists (select from core.crime_precision as r where r.level = 'hidden') then
+        return;
     end if;
     select string_agg(distinct h.category, ', ') into v_hidden
     from core.shown_categories(v_found.sources) as k cross join unnest(k.hidden) as h (category)

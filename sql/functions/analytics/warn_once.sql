@@ -3,7 +3,7 @@ language plpgsql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_setting constant text := 'saferoute.warned_of_' || p_kind;
+    v_setting constant text := 'saferoute.warned_of_' || md5(p_kind);
     v_statement constant text := extract(epoch from statement_timestamp())::text;
 begin
     if current_setting(v_setting, true) is distinct from v_statement then

@@ -56,7 +56,29 @@ select
     a.geom
 from analytics.areas as a
 inner join core.crime_spans as s on a.city = s.city
-cross join lateral analytics.area_months(a.id) as m
+cross join
+    lateral (
+        select
+            k.month,
+            k.covered_share,
+            k.covered_days,
+            k.sources,
+            k.shown,
+            k.hidden
+        from analytics.area_months(a.id) as k
+        union all
+        -- This branch has no rows. It only warns, and GROUP BY makes it run once instead of once for each area.
+        select
+            c.month,
+            null::real as covered_share,
+            null::integer as covered_days,
+            null::integer as sources,
+            null::text[] as shown,
+            null::text[] as hidden
+        from analytics.calendar() as c
+        where not c.may_have_crimes and analytics.check_month(c.may_have_crimes)
+        group by c.month
+    ) as m
 cross join lateral analytics.area_counts(a.id, m.month, m.covered_share >= 0.1) as n
 cross join
     lateral (
@@ -68,8 +90,8 @@ cross join
                 when n.category <> all(m.shown) then 'No source here publishes this category.'
             end
     ) as w (why_empty)
-where m.month between s.first_month and s.last_month or n.crimes is not null;
-comment on view analytics.crimes_by_area_month is 'The rows of the view crimes, counted by area, month and category. Areas that divide a city add up to its total there, because both views withhold hidden crimes for anonymity. It has a row for every month from the first of the city''s data to the last, and for crimes outside those months. A zero means that nothing was reported, and null that there are no data. Filters on city, layer, area and month read only those crimes.';
+where m.month between s.first_month and s.last_month or analytics.check_month(n.crimes is not null);
+comment on view analytics.crimes_by_area_month is 'The rows of the view crimes, counted by area, month and category. Areas that divide a city add up to its total there, because both views withhold hidden crimes for anonymity. It has a row for every month from the first of the city''s data to the last, and for crimes outside those months. A query for other months brings a warning. A zero means that nothing was reported, and null that there are no data. Filters on city, layer, area and month read only those crimes.';
 comment on column analytics.crimes_by_area_month.id is 'A unique key made of area, month and category.';
 comment on column analytics.crimes_by_area_month.city is 'The city of the layer. An area is counted whole, even if it reaches into another imported city.';
 comment on column analytics.crimes_by_area_month.layer is 'The set to which the area belongs. Do not add up different layers.';

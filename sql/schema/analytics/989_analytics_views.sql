@@ -80,27 +80,11 @@ select
     case when g.crimes is null then 'no police force has published this month here' end as why_empty,
     g.covered_share,
     g.covered_days
-from analytics.crime_months() as m (month)
-cross join
-    lateral (
-        with covered as materialized (
-            select
-                c.name,
-                v.covered_share,
-                v.covered_days
-            from core.cities as c
-            cross join lateral analytics.coverage(c.walkable_bounds, m.month, (m.month + interval '1 month')::date) as v
-        )
-
-        select
-            n.*,
-            k.covered_share,
-            k.covered_days
-        from analytics.crime_classes_of_month(m.month) as n inner join covered as k on n.city = k.name
-    ) as g
+from core.queried_months as m
+cross join lateral analytics.crime_classes_of_month(m.month) as g
 inner join core.crime_spans as s on g.city = s.city
-where m.month between s.first_month and s.last_month or g.crimes is not null;
-comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class. It has a row for every month from the first of a city''s data to the last, and for crimes outside those months. A city''s total is that of the view crimes, unless crimes are hidden (core.crime_precision). This view adds the groups that analytics.crimes_by_cell_month shows, and the other hidden crimes rounded down to a multiple of k (analytics.smallest_group()). The rest is withheld for anonymity. A filter on month reads only the partitions of those months.';
+where m.month between s.first_month and s.last_month or analytics.check_month(g.crimes is not null);
+comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class. It has a row for every month from the first of a city''s data to the last, and for crimes outside those months. A query for other months brings a warning. A city''s total is that of the view crimes, unless crimes are hidden (core.crime_precision). This view adds the groups that analytics.crimes_by_cell_month shows, and the other hidden crimes rounded down to a multiple of k (analytics.smallest_group()). The rest is withheld for anonymity. A filter on month reads only the partitions of those months.';
 comment on column analytics.crimes_by_class_month.id is 'A unique key made of month, city and class.';
 comment on column analytics.crimes_by_class_month.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes_by_class_month.city is 'The city of the crimes, as in the view crimes.';
