@@ -345,3 +345,18 @@ def test_the_queries_of_the_manual_run_in_the_demo_city(demo_db):
     page = (REPOSITORY / "docs/how-to/count-and-compare-crimes.md").read_text()
     for query in re.findall(r"```sql\n(.*?)```", page, re.DOTALL):
         assert demo_db.execute(query).fetchone()[1] > 0, query
+
+
+def test_a_ward_as_large_as_the_earth_is_left_out_and_a_distant_one_is_named(run, tmp_path):
+    shapes = [WARDS["Süd"], shapely.box(-180, -90, 180, 90), shapely.box(38.8, -77.1, 38.9, -77)]
+    save(path := tmp_path / "wards.geojson", shapes, "EPSG:4326", name=["Abbey", "Dock", "Elm"])
+    said = run("import", "areas", path)
+    assert "Shape 2 (Dock) is left out: it covers more than 1,000 square degrees." in said
+    assert "from the city's map: Elm." in said
+
+
+def test_a_missing_index_of_a_shapefile_is_rebuilt(run, shared_db, tmp_path):
+    save(path := tmp_path / "wards.shp")
+    path.with_suffix(".shx").unlink()
+    run("import", "areas", path)
+    assert {area for _, area, _ in shared_db.execute(AREAS)} == set(WARDS)

@@ -55,6 +55,8 @@ def test_the_areas_get_their_own_names(table, due):
         {"name": PEOPLE, "ward_name": WARDS},
         {"school_name": WARDS, "school_id": CODES},
         {"name": "Abbey,,,"},
+        {"Name": "Smt. Rekha Rao,Anil Kumar,Ravi Jain,Mohd. Arif"},
+        {"Name": "Cllr Ann Lee,Cllr Bo Ray,Vacant,Cllr Cy Fox"},
     ],
 )
 def test_a_doubtful_column_gets_a_question(more):

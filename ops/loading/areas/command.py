@@ -17,6 +17,10 @@ from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
 _LISTED = 20
+_FAR = """
+select a.name from core.areas as a inner join core.cities as c using (city_id)
+where c.name = %s and a.layer = %s and not a.geom && core.public_reach(c) order by a.name
+"""
 _NO_SYSTEM = (
     "has coordinates that are not degrees, and does not state their system: put its .prj file "
     "beside it, or save it in WGS 84"
@@ -118,7 +122,8 @@ def _load(found: reading.Layer, layer: str, heading: str | None, dry_run: bool) 
         notes.append(
             f"The areas overlap by {stored['overlap']:.0%}, so their counts do not add up."
         )
-    for note in (*notes, *_changes(names, drawn), *_omissions(found, left_out, column)):
+    changes = _changes(names, drawn, stored["far"])
+    for note in (*notes, *changes, *_omissions(found, left_out, column)):
         echo(printable(note))
 
 
@@ -128,7 +133,9 @@ def _store(
     store = "select * from core.store_areas(%s, %s, %s::text[]::geometry[])"
     shapes = [f"SRID=4326;{drawn.polygons[row].wkb_hex}" for row in names.by_row]
     with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
-        return upkeep.rows(connection, store, [layer, list(names.by_row.values()), shapes])[0]
+        [stored] = upkeep.rows(connection, store, [layer, list(names.by_row.values()), shapes])
+        far = [name for (name,) in connection.execute(_FAR, [stored["city"], layer])]
+        return stored | {"far": far}
 
 
 def _check_spelling(names: naming.Names) -> list[str]:
@@ -145,14 +152,15 @@ def _check_spelling(names: naming.Names) -> list[str]:
     ]
 
 
-def _changes(names: naming.Names, drawn: outlines.Outlines) -> list[str]:
-    """Name the areas that are stored differently from how the file has them."""
+def _changes(names: naming.Names, drawn: outlines.Outlines, far: list[str]) -> list[str]:
+    """Name the areas that are stored differently from how the file has them, or lie far away."""
     parts = Counter(names.by_row.values())
     changes = {
         "Namesakes kept apart": names.namesakes,
         "Joined from several shapes": [name for name, count in parts.items() if count > 1],
         "Named by their codes, as they have no name": names.from_codes,
         "Outlines repaired": [names.by_row[row] for row in drawn.repaired if row in names.by_row],
+        "More than 5 km from the city's map": far,
     }
     return [
         f"{change}: {', '.join(areas[:_LISTED])}"

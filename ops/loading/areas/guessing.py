@@ -1,5 +1,6 @@
 """Choose the column that names the areas, or ask for it."""
 
+import re
 import shlex
 from enum import IntEnum
 
@@ -7,6 +8,11 @@ from ops.loading.areas.columns import Column
 from ops.loading.crimes.formats import FileError, plain
 
 _OFFERED = 12
+_PERSONAL = re.compile(
+    r"^(mrs?|ms|cllr|councill?or|ald|hon|smt|shri|shrimati|sh|thiru|tmt|mohd|md|sra?|mme|herr|frau"
+    r"|श्री|श्रीमती)[. ]| (kumar|kumari|devi|singh|kaur|begum|khan|sharma|yadav|jr\.?)$",
+    re.IGNORECASE,
+)
 
 
 class _Rank(IntEnum):
@@ -85,7 +91,9 @@ def _rank_of_name(column: Column, columns: list[Column]) -> _Rank:
 
 
 def _may_be_people(column: Column, columns: list[Column]) -> bool:
-    """Return whether the file has somebody's party or phone, and no other column for the name."""
+    """Return whether many values have personal titles, or a party or phone has no other owner."""
+    if 5 * sum(bool(_PERSONAL.search(text[:100])) for text in column.filled) > len(column.filled):
+        return True
     if any(each.is_person and not each.is_contact for each in columns):
         return False
     are_full_names = (" " in text and not text[-1].isdigit() for text in column.filled)

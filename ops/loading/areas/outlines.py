@@ -12,6 +12,7 @@ _MOST_CROSSINGS, _MOST_CROSSINGS_IN_FILE = 1000, 20_000
 _LONGEST_OUTLINE = 500
 """The limit of an outline's length, in diagonals of its bounding box."""
 _MOST_NEIGHBOURS = 200
+_MOST_SQUARE_DEGREES = 1000  # About the size of Brazil and Argentina together.
 
 
 @dataclass
@@ -58,7 +59,9 @@ def repair(shapes: Any) -> Outlines:
                 continue
             polygon = _made_valid(polygon)
             found.repaired.append(row)
-        if polygon.area > 0:
+        if polygon.area > _MOST_SQUARE_DEGREES:
+            found.left_out[row] = f"it covers more than {_MOST_SQUARE_DEGREES:,} square degrees"
+        elif polygon.area > 0:
             found.polygons[row] = polygon
         else:
             found.left_out[row] = "its outline encloses nothing"

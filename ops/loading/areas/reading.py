@@ -10,8 +10,8 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from ops.loading.areas import geojson, kml
-from ops.loading.crimes import files, kinds, layers, sources, tables
+from ops.loading.areas import kml
+from ops.loading.crimes import files, geojson, kinds, layers, sources, tables
 from ops.loading.crimes.formats import FileError, plain
 from ops.loading.crimes.text import with_windows_1252
 
@@ -84,7 +84,7 @@ def read(source: layers.Source, layer: str | None, encoding: str | None) -> Laye
             if kind == _KML:
                 found = _read_kml(text, layer)
             else:
-                with layers.opened(source, stream, kind, most) as copy:
+                with layers.opened(source, stream, kind, most, needs=(".dbf",)) as copy:
                     found = _read_with_gdal(copy, kind, layer, encoding)
     except files.BROKEN as error:
         raise FileError(f"is cut off or damaged: {error}. Download it again") from error
@@ -136,6 +136,8 @@ def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | N
 
     dataset = _DRIVERS.get(kind, "") + str(path)
     with warnings.catch_warnings(action="ignore"):
+        if kind == layers.SHAPEFILE and not path.with_suffix(".shx").exists():
+            _rebuild_index(path)
         name = _layer_of(dataset, wanted) if kind in (layers.GEOPACKAGE, _TOPOJSON) else None
         # Unlike the Arrow reader, this one turns arcs into lines, which Shapely needs.
         about, _, drawn, values = pyogrio.raw.read(
@@ -159,6 +161,16 @@ def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | N
         for heading, column in zip(about["fields"], values, strict=True)
     }
     return Layer(in_degrees(shapes, about["crs"]), columns, name, is_guessed)
+
+
+def _rebuild_index(shapefile: Path) -> None:
+    import pyogrio
+
+    pyogrio.set_gdal_config_options({"SHAPE_RESTORE_SHX": True})
+    try:
+        pyogrio.list_layers(shapefile)
+    finally:
+        pyogrio.set_gdal_config_options({"SHAPE_RESTORE_SHX": None})
 
 
 def _respell(text: str) -> str:

@@ -11,6 +11,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import IO, Any, cast
 
+from ops.loading.crimes import geojson
 from ops.loading.crimes.formats import FileError, plain
 from ops.loading.crimes.tables import MOST_COLUMNS, TOO_WIDE, Row
 from ops.loading.crimes.text import Decoding
@@ -77,11 +78,16 @@ def rows(
 
 
 @contextmanager
-def opened(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[Path]:
-    """Yield a copy of the file for GDAL. Its errors within the block become a FileError."""
+def opened(
+    path: Source, stream: IO[bytes], kind: str, most: int, needs: tuple[str, ...] = (".shx", ".dbf")
+) -> Iterator[Path]:
+    """Yield a copy of the file for GDAL. Its errors within the block become a FileError.
+
+    `needs` names the files that a shapefile must have beside it.
+    """
     with optional.imports():
         from pyogrio import errors
-    if kind == SHAPEFILE and (missing := {".shx", ".dbf"} - companions(path).keys()):
+    if kind == SHAPEFILE and (missing := set(needs) - companions(path).keys()):
         raise FileError(
             f"is a shapefile without its {' and '.join(sorted(missing))} beside it: put all its "
             "files into one folder"
@@ -217,6 +223,8 @@ def _points(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
                 "export the one with the crimes"
             )
         [layer] = found
+    elif kind == GEOJSON:
+        geojson.correct_file(path)
     with _batches(path, kind, encoding, layer) as (names, to_degrees, batches):
         yield 0, _POSITION + [f"{n} (attribute)" if plain(n) in _POSITION else n for n in names]
         number = 0

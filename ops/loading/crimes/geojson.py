@@ -1,9 +1,29 @@
 """Correct the slips in GeoJSON for which GDAL would drop a feature in silence, or refuse all."""
 
 import json
+import mmap
+import re
+from collections import Counter
+from pathlib import Path
 from typing import Any
 
+from ops.loading.crimes.formats import FileError
+
+_MARKS = re.compile(rb'"(?:(type)"\s*:\s*"Feature"|(geometry)"\s*:\s*[{n])')
+_MOST_BYTES = 100_000_000
+"""The largest file of crimes that is corrected. Parsed JSON needs several times its size."""
 _RING_DEPTHS = {"polygon": 1, "multipolygon": 2}
+
+
+def correct_file(path: Path) -> None:
+    """Rewrite a file that has more geometries than features. Raises FileError if it is too big."""
+    with path.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        marks = Counter(mark[1] or mark[2] for mark in _MARKS.finditer(data))
+    if (untyped := marks[b"geometry"] - marks[b"type"]) <= 0:
+        return
+    if path.stat().st_size > _MOST_BYTES:
+        raise FileError(f'lacks "type": "Feature" in {untyped:,} of its features: add it')
+    path.write_text(corrected(path.read_text("utf-8-sig")), "utf-8")
 
 
 def corrected(text: str) -> str:
