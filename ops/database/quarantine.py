@@ -42,6 +42,9 @@ _REPLAY = {
     "point": "select core.replay_chosen_points(%s::bigint[])",
     "crime": "select core.replay_crimes(%s::bigint[])",
 }
+_OUTDATED = """
+select count(settled_at) from core.crime_rejects where reject_id = any(%s) and replayed_as is null
+"""
 _BATCH_SIZE = 1000
 """The number of points replayed per transaction."""
 
@@ -180,9 +183,9 @@ def replay(
             outcome: list[dict[str, Any]] = []
             for kind in kinds or _kinds(connection, points, crimes, reason):
                 numbers = [row.number for row in chosen if row.kind == kind]
-                replayed = _replay(connection, kind, reason, numbers)
+                counts = _replay(connection, kind, reason, numbers)
                 waiting = _waiting(connection, kind, reason)
-                outcome.append({"kind": kind, "replayed": replayed, "waiting": waiting})
+                outcome.append({"kind": kind, **counts, "waiting": waiting})
             stay = [_explained(connection, row) for row in chosen if _is_waiting(connection, row)]
         if not dry_run and any(entry["kind"] == "crime" and entry["replayed"] for entry in outcome):
             risk.refresh(connection)
@@ -191,9 +194,10 @@ def replay(
         return
     for entry in outcome:
         count = _pluralized(entry["replayed"], entry["kind"])
-        typer.echo(
-            f"{count} replayed, {entry['waiting']:,} still in quarantine{_dry_run_suffix(dry_run)}"
-        )
+        parts = [f"{count} replayed", f"{entry['waiting']:,} still in quarantine"]
+        if "outdated" in entry:
+            parts.insert(1, f"{entry['outdated']:,} discarded as outdated by a later file")
+        typer.echo(", ".join(parts) + _dry_run_suffix(dry_run))
     for found in stay:
         typer.echo(console.printable(f"{found['id']} stays in quarantine: {found['explanation']}"))
 
@@ -260,8 +264,8 @@ def _session() -> Iterator[psycopg.Connection]:
 
 def _replay(
     connection: psycopg.Connection, kind: str, reason: str | None, numbers: list[int]
-) -> int:
-    """Replay the quarantined rows in `numbers`, and return how many were stored.
+) -> dict[str, int]:
+    """Replay the quarantined rows in `numbers`, and count the "replayed" and any "outdated".
 
     If `numbers` is empty, replay all rows of this `kind`, limited to `reason` if that is given.
     """
@@ -269,14 +273,17 @@ def _replay(
         if numbers or kind == "crime":
             bars.add_task(f"Replaying {kind}s", total=None)
             chosen = numbers or _numbers(connection, kind, reason)
-            return _count(connection, _REPLAY[kind], [chosen])
+            counts = {"replayed": _count(connection, _REPLAY[kind], [chosen])}
+            if kind == "crime" and (outdated := _count(connection, _OUTDATED, [chosen])):
+                counts["outdated"] = outdated
+            return counts
         bar = bars.add_task("Replaying points", total=_waiting(connection, kind, reason))
         replayed = 0
         for each in _reasons(connection, reason):
             for step in replay_points(connection, each):
                 replayed += step
                 bars.update(bar, completed=replayed)
-        return replayed
+        return {"replayed": replayed}
 
 
 def _parse(ids: list[str] | None) -> list[Row]:

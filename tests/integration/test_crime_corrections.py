@@ -81,7 +81,7 @@ def replay(db, column, value):
 @pytest.mark.parametrize("seed", range(6))
 def test_files_of_changes_give_the_crimes_of_the_final_file(shared_db, seed):
     dice = random.Random(seed)
-    truth = {one.id: one for one in (crime(dice, number) for number in range(80))}
+    truth = {one.id: one for one in (crime(dice, number) for number in range(1, 81))}
     publish(shared_db, list(truth.values()))
     for edition in range(1, 6):
         changes = [crime(dice, 100 * edition + n) for n in range(dice.randrange(5))]
@@ -114,6 +114,82 @@ def test_a_row_that_shares_only_its_id_is_a_correction_with_a_note(shared_db):
     rows[5] = rows[5].later(40)._replace(lon=-77.0, kind="Arson")
     assert "such as '6'. We cannot tell" in publish(shared_db, [rows[5]])
     assert stored(shared_db) == sorted(rows)
+
+
+@pytest.mark.parametrize("id", ["6", "new"])
+def test_two_versions_of_a_crime_in_one_file_are_named(shared_db, id):
+    publish(shared_db, rows := crimes(20))
+    versions = [rows[5].later(days)._replace(id=id) for days in (40, 41)]
+    assert f"several versions: 1, such as '{id}'. We cannot tell" in publish(shared_db, versions)
+    assert set(versions) < set(stored(shared_db))
+    withdrawn = [rows[0]._replace(id="z", kind=kind) for kind in ("Theft", "Unfounded")]
+    assert "several versions: 1, such as 'z'" in publish(shared_db, withdrawn)
+
+
+@pytest.mark.parametrize("damage", [{"at": "never"}, {"lon": 77.05}])
+def test_a_damaged_correction_is_named(shared_db, damage):
+    publish(shared_db, rows := crimes(20))
+    notes = publish(shared_db, [rows[0], rows[5]._replace(**damage)])
+    assert "Rejected rows with the id of a stored crime: 1, such as '6'" in notes
+    assert stored(shared_db) == sorted(rows)
+
+
+def test_a_run_of_crimes_may_get_another_date_and_the_house_next_door(shared_db):
+    publish(shared_db, rows := crimes(30))
+    rows[5:17] = [one.later(31)._replace(lon=round(one.lon + 0.0003, 5)) for one in rows[5:17]]
+    publish(shared_db, rows[5:17])
+    assert stored(shared_db) == sorted(rows)
+
+
+@pytest.mark.parametrize("is_whole", [False, True])
+def test_a_run_of_changes_withdraws_a_crime_only_from_a_whole_month(shared_db, is_whole):
+    publish(shared_db, rows := crimes(60))
+    changes = [one._replace(kind="Theft") for one in rows if one.id != "30"]
+    for _ in range(2):
+        publish(shared_db, changes if is_whole else changes[15:45])
+        assert (rows[29] in stored(shared_db)) != is_whole
+
+
+def test_a_page_that_ends_within_a_day_withdraws_nothing_of_that_day(shared_db):
+    publish(shared_db, rows := crimes(60, days=3))
+    notes = publish(shared_db, [one for one in rows[:-3] if one.id not in ("10", "56")])
+    assert "this file lacks: 1, such as '10'" in notes
+    assert set(rows) - set(stored(shared_db)) == {rows[9]}
+
+
+def test_two_repeated_rows_of_a_month_withdraw_nothing(shared_db):
+    publish(shared_db, rows := [crimes(1)[0].later(n)._replace(id=f"c{n}") for n in range(-5, 3)])
+    publish(shared_db, [rows[2], rows[4]])
+    assert stored(shared_db) == sorted(rows)
+
+
+@pytest.mark.parametrize("id", ["N/A", "UNKNOWN", "0", "-"])
+def test_a_placeholder_is_no_id(shared_db, id):
+    rows = [one._replace(id=id) for one in crimes(3)]
+    for row in rows * 2:
+        publish(shared_db, [row])
+    assert stored(shared_db) == rows
+
+
+def test_two_corrected_dates_do_not_cover_their_new_month(shared_db):
+    publish(shared_db, rows := crimes(60))
+    period = "select covered_period from core.crime_coverage"
+    before = shared_db.execute(period).fetchall()
+    publish(shared_db, [rows[0].later(91), rows[-1].later(91)])
+    assert shared_db.execute(period).fetchall() == before
+
+
+def test_two_late_reports_do_not_cover_their_month(shared_db):
+    publish(shared_db, rows := crimes(250))
+    publish(shared_db, [one.later(91)._replace(id=f"late {one.id}") for one in (rows[0], rows[-1])])
+    end = "select upper(covered_period) from core.crime_coverage"
+    assert shared_db.execute(end).fetchone() == (START + timedelta(28),)
+
+
+def test_a_part_of_a_month_whose_ids_restart_keeps_every_crime(shared_db):
+    publish(shared_db, rows := crimes(40))
+    publish(shared_db, robberies := [one for one in crimes(40, 31) if one.kind == "Robbery"])
+    assert stored(shared_db) == sorted(rows + robberies)
 
 
 def test_two_corrections_do_not_withdraw_the_crime_between_them(shared_db):

@@ -180,6 +180,16 @@ def test_a_feature_that_is_no_point_is_rejected(owner, tmp_path):
     assert tried(owner, path).rejected == {"position": 2}
 
 
+def test_a_feature_needs_no_correct_type(owner, tmp_path):
+    write_layer(path := tmp_path / "a.geojson", 4326)
+    content = json.loads(path.read_text())
+    del content["features"][0]["type"]
+    content["features"][1]["type"] = "feature"
+    content["features"][2]["type"] = "Featrue"
+    path.write_text(json.dumps(content))
+    assert tried(owner, path).loaded == len(content["features"])
+
+
 def test_text_is_never_silently_garbled(owner, tmp_path):
     def file(name):
         row = lambda n, at, x, y, kind: f"{at},{name},{x},{y}"  # noqa: E731
@@ -206,6 +216,7 @@ def test_a_shapefile_without_an_encoding_gets_a_warning(owner, tmp_path):
 
 
 def test_the_hour_chart_reveals_misread_times():
+    assert hour_chart([0] * 24, 0) == []
     assert hour_chart([240] + [0] * 22 + [1], 3) == [
         "Crimes by hour, city time (most: 240 at 00:00; 3 have no hour)",
         "  ██",

@@ -1,5 +1,7 @@
 """A source's next file is read like its last one, and a changed header is named."""
 
+import re
+
 import pytest
 
 from ops.loading.crimes.loading import Request, load
@@ -68,3 +70,55 @@ def test_an_encoding_is_remembered_for_files_that_are_not_unicode(bring):
     bring(MARCH, encoding="cp1250", **FLAGS)
     for encoding in ("cp1250", "utf-8"):
         assert bring(APRIL.replace("Robbery", "Włamanie"), written_in=encoding)[0][2] == "Włamanie"
+
+
+def test_ids_and_coordinates_alone_do_not_identify_a_publisher(bring):
+    mapping = "id=id,time=time,lon=lon,lat=lat,category=category"
+    bring(MARCH, "id,time,lon,lat,category", source="police", mapping=mapping)
+    row = APRIL.replace("02/", "22/")
+    with pytest.raises(OperatorError, match="another publisher, name it with --source"):
+        bring(row, "id,date,lon,lat,category")
+    crime, notes = bring(row, "id,date,lon,lat,offence")
+    assert crime[0] == "town-police"
+    assert "a new source beside police" in notes
+
+
+@pytest.mark.parametrize("hidden", [",", "0,0", "-1,-1"])
+def test_a_file_may_only_hide_a_position_but_not_lose_them_all(bring, hidden):
+    rows = "\n".join(f"{n},{n}/03/2024 {n}:10,21.0{n},52.21,Theft" for n in range(10, 22))
+    bring(f"{rows}\n{APRIL}", **FLAGS)
+    assert bring(APRIL.replace("21.02,52.22", hidden))[0][2] == "Theft"
+    with pytest.raises(OperatorError, match="holds no row that can be loaded"):
+        bring(re.sub(r"21\.\d+,52\.21", hidden, rows))
+
+
+def test_a_renamed_header_keeps_the_zone_and_does_not_lose_the_ids(bring):
+    rows = "\n".join(f"C{n}7,{n}/03/2024 {n}:10,21.0{n},52.21,Theft" for n in range(10, 22))
+    bring(rows, "id,date,lon,lat,offence", time_zone="UTC")
+    with pytest.raises(OperatorError, match=r"no longer has id, and now has zz.*--map id=id"):
+        bring(APRIL, "zz,date,lon,lat,offence")
+    crime, notes = bring(APRIL, "case_number,occurred,longitude,latitude,category")
+    assert crime == ("town-police", "04-02 21:10", "Robbery")
+    assert "The header of town-police has changed" in notes
+
+
+def test_a_file_may_only_withdraw_a_stored_or_quarantined_crime(db, bring):
+    bring(f"{MARCH}\n{APRIL}\n3,never,21.03,52.23,Theft", **FLAGS)
+    assert bring("2,,,,Unfounded")[0][1] == "03-25 21:10"
+    bring("3,26/03/2024 21:10,21.03,52.23,Unfounded")
+    assert db.execute("select standing from core.crime_rejects").fetchall() == [("outdated",)]
+
+
+def test_two_sources_with_one_header_keep_their_files(db, bring):
+    bring(MARCH, **FLAGS)
+    bring(MARCH.replace("25/", "26/"), **FLAGS | {"source": "sheriff"})
+    bring(MARCH)
+    assert db.execute("select count(*) from core.crime_data").fetchone() == (2,)
+    assert "--source police" in bring(MARCH)[1]
+    assert "also that of police. We cannot tell" in bring(APRIL)[1]
+
+
+def test_a_feed_leaves_the_options_of_the_files(bring):
+    bring(MARCH, **FLAGS)
+    bring(MARCH.replace("25/", "26/"), source="police", mapping=MAP, inherits=False)
+    assert bring(APRIL)[0][1] == "04-02 21:10"

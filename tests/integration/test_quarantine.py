@@ -231,6 +231,19 @@ def import_file(folder: Path, text: str, environment: dict[str, str]) -> str:
     return done.stdout
 
 
+def test_a_row_that_the_publisher_has_corrected_does_not_count_as_replayed(
+    crimes: dict[str, str], tmp_path: Path
+) -> None:
+    import_file(tmp_path, CRIMES.replace("38.86,-77.06", "-77.07,38.86"), crimes)
+    listed = saferoute_here("quarantine", "list", "--reason", "outside", "--json", **crimes)
+    [row] = json.loads(listed.stdout)
+    assert "you can discard" in saferoute_here("quarantine", "explain", row["id"], **crimes).stdout
+    saferoute_here("quarantine", "fix", "--reason", "outside", "--swap", "--crimes", **crimes)
+    assert saferoute_here("quarantine", "replay", "--crimes", **crimes).stdout == (
+        "0 crimes replayed, 1 discarded as outdated by a later file, 2 still in quarantine\n"
+    )
+
+
 def test_the_command_lists_fixes_and_replays_rejected_crimes(
     db: psycopg.Connection, crimes: dict[str, str], tmp_path: Path
 ) -> None:

@@ -31,6 +31,12 @@ from ops.shared import priority
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
+_HAS_REJECTS = """
+select count(*) > 0 from core.crime_rejects inner join core.crime_loads using (load_id)
+where publisher = %s and settled_at is null
+"""
+_MOST_HIDDEN = 10
+"""A file with more rejected rows and no sound one is a broken export, and must remove nothing."""
 _PAGE_SIZES = (1000, 2000)
 """The numbers of rows at which Socrata and ArcGIS end a download by default."""
 _SRID_HINT = (
@@ -61,7 +67,7 @@ class Request:
     refuses_upheaval: bool = False
     """Whether to load nothing if the file would change many of the stored crimes."""
     inherits: bool = True
-    """Whether missing options are those of the source's last file. A feed has its own."""
+    """Whether options pass from one file of the source to the next. A feed has its own."""
 
 
 def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
@@ -78,8 +84,7 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
         preparing = None if request.dry_run else in_background(conninfo, prepare)
         with connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
-            withdrawn = 0 if summary.rejected else summary.removed
-            if not summary.loaded + summary.replaced + summary.unchanged + withdrawn:
+            if not _is_usable(connection, summary):
                 raise FileError(f"{path.name} {_why_nothing(summary, request)}")
         if preparing is not None:
             # Ignore an error, because the refresh does any work that the preparation left undone.
@@ -87,6 +92,16 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
                 preparing.exception()
             _refresh_statistics_and_risk(connection, conninfo, path.name, summary, refreshes_risk)
     return summary
+
+
+def _is_usable(connection: psycopg.Connection, summary: Summary) -> bool:
+    """Return whether the file has a crime, or else withdraws stored or quarantined ones."""
+    if summary.loaded + summary.replaced + summary.unchanged:
+        return True
+    if summary.removed:
+        return sum(summary.rejected.values()) <= _MOST_HIDDEN
+    is_all_left_out = bool(summary.left_out) and not summary.rejected
+    return is_all_left_out and _value(connection, _HAS_REJECTS, [summary.publisher])
 
 
 def _why_nothing(summary: Summary, request: Request) -> str:
@@ -157,7 +172,9 @@ def _import(
         with bar("Waiting for other imports"):
             city_id = _value(connection, "select core.begin_crime_import(%s)", [request.city])
         digest = crime_files.digest(path)
-        reading, how_read = _reading(connection, city_id, path, request)
+        source = request.source or readings.source_of(connection, city_id, digest)
+        earlier = readings.recall(connection, city_id, source) if request.inherits else []
+        reading, how_read = _reading(connection, city_id, path, request, earlier)
         decoding = Decoding(reading.encoding)
         formats = wanted(request.format_name, reading.mapping, reading.source)
         _check_kind(connection, formats[0].kind)
@@ -193,7 +210,8 @@ def _import(
         with bar("Loading"):
             given = None if area is None else Json(area)
             summary = _value(connection, store, [read, given, request.dry_run])
-        readings.remember(connection, city_id, digest, reading)
+        if request.inherits:
+            readings.remember(connection, city_id, digest, reading)
     except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
         raise OperatorError(error.diag.message_primary or str(error)) from error
     doubtful = "select core.count_doubtful_changes(%s)"
@@ -207,6 +225,7 @@ def _import(
         decoding.assumed,
         *summary["notes"],
         offsets["note"],
+        reading.is_guessed and readings.note_new_source(chosen.publisher, earlier),
     ]
     if summary["read"] in _PAGE_SIZES and not request.is_counted:
         notes.append(
@@ -246,7 +265,11 @@ def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
 
 
 def _reading(
-    connection: psycopg.Connection, city_id: int, path: Source, request: Request
+    connection: psycopg.Connection,
+    city_id: int,
+    path: Source,
+    request: Request,
+    earlier: list[readings.Reading],
 ) -> tuple[readings.Reading, list[str]]:
     """Return how the file is to be read, and notes on what was guessed or remembered."""
     formats = wanted(request.format_name, request.mapping, request.source)
@@ -257,7 +280,6 @@ def _reading(
         ignores_offsets=True,
         encoding=request.encoding,
     )
-    earlier = readings.recall(connection, city_id, request.source) if request.inherits else []
     with bar("Detecting the columns"):
         return readings.decide(connection, city_id, path, formats, given, earlier)
 

@@ -40,6 +40,8 @@ def list_rules(as_json: console.AsJson = False) -> None:
     """List the precision rules. A crime that matches no rule is shown exactly as published."""
     with upkeep.connect() as connection:
         console.show(upkeep.rows(connection, _LIST, []), as_json)
+    if not as_json:
+        typer.echo("Each rule for sexual offence also holds for human trafficking.")
 
 
 @app.command("set")

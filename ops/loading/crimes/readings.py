@@ -15,6 +15,7 @@ from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, ch
 from ops.loading.crimes.layers import Source
 from ops.loading.crimes.text import Decoding
 
+_COMMON_NAMES = {"id", "x", "y", "lon", "lng", "long", "longitude", "lat", "latitude"}
 _REMEMBER = """
 update core.crime_loads set options = %(options)s
 where options is distinct from %(options)s and load_id = (
@@ -55,6 +56,13 @@ def recall(connection: psycopg.Connection, city_id: int, source: str | None) -> 
         return [reading for reading in cursor if source in (None, reading.source)]
 
 
+def source_of(connection: psycopg.Connection, city_id: int, digest: str) -> str | None:
+    """Return the source into which this very file was last imported, if any."""
+    query = """select publisher from core.crime_loads where city_id = %s and file_digest = %s
+        order by load_id desc limit 1"""
+    return next((source for (source,) in connection.execute(query, [city_id, digest])), None)
+
+
 def remember(connection: psycopg.Connection, city_id: int, digest: str, reading: Reading) -> None:
     """Record how an imported file was read, for the next file of its source."""
     names = ("mapping", "is_guessed", "time_zone", "encoding")
@@ -86,29 +94,61 @@ def decide(
     if not (source := before.source or source):
         usual = "select core.usual_publisher(%s, %s)"
         [(source,)] = connection.execute(usual, [city_id, list(table.header)])
+        before = _closest(earlier, table.header, source)
     reading = replace(given, source=source, encoding=encoding, is_day_first=before.is_day_first)
     if given.time_zone is None:
         reading = replace(
             reading, time_zone=before.time_zone, ignores_offsets=before.ignores_offsets
         )
     change = _header_change(before, table.header)
+    if change and given.source is None and isinstance(table.found, UnknownFormatError):
+        change += ". If the file is from another publisher, name it with --source"
     if len(formats) > 1 and _fits(before, table.header, earlier):
         reading = replace(reading, mapping=before.mapping, is_guessed=before.is_guessed)
     notes = [change, _inherited(given, reading, before)]
+    if rivals := {str(one.source) for one in earlier if _same(one, table.header)} - {source}:
+        notes.append(
+            f"This header is also that of {', '.join(sorted(rivals))}. We cannot tell whose file "
+            f"this is, and took {source}, which had the last one. Name the publisher with --source"
+        )
     if reading.mapping is None and isinstance(table.found, UnknownFormatError):
         if change and before.mapping and not before.is_guessed and _alike(before, table.header):
-            raise FileError(
-                f"{path.name} cannot be read as before. {change}. Correct this and add it to the "
-                f"command: {guessing.options(source, before.mapping)}"
-            )
+            raise _needs_columns(path, change, before)
         try:
             mapping = guessing.guess(connection, city_id, table.found, source, path.name)
         except FileError as error:
             lead = f"cannot be read as before. {change}. It " if change else ""
             raise FileError(f"{path.name} {lead}{error}") from None
+        # Without its ids, every corrected crime would count twice.
+        has_lost_ids = _has_ids(before.mapping) and not _has_ids(mapping)
+        if change and has_lost_ids and _alike(before, table.header):
+            raise _needs_columns(path, change, before)
         reading = replace(reading, mapping=mapping, is_guessed=True)
         notes.insert(0, f"The columns were guessed: {guessing.options(source, mapping)}")
     return reading, [note for note in notes if note]
+
+
+def note_new_source(source: str, earlier: Sequence[Reading]) -> str | None:
+    """Return a warning if a file begins a source in a city that already has others."""
+    others = sorted({one.source for one in earlier if one.source})
+    if not others or source in others:
+        return None
+    return (
+        f"{source} is a new source beside {', '.join(others)}, because its header is new. "
+        "A crime that two sources have counts twice"
+    )
+
+
+def _has_ids(mapping: str | None) -> bool:
+    return ",id=" in f",{mapping}"
+
+
+def _needs_columns(path: Source, change: str, before: Reading) -> FileError:
+    options = guessing.options(before.source or "", before.mapping or "")
+    return FileError(
+        f"{path.name} cannot be read as before. {change}. To name the new columns, correct and "
+        f"add: {options}"
+    )
 
 
 def _open(
@@ -157,9 +197,9 @@ def _same(reading: Reading, header: Sequence[str]) -> bool:
 
 
 def _alike(reading: Reading, header: Sequence[str]) -> bool:
-    """Return whether the two headers share most of their names."""
+    """Return whether the two headers share most names, and one that not every publisher uses."""
     old, new = _names(reading.header), _names(header)
-    return 2 * len(old & new) > max(len(old), len(new))
+    return 2 * len(old & new) > max(len(old), len(new)) and not old & new <= _COMMON_NAMES
 
 
 def _closest(earlier: Sequence[Reading], header: Sequence[str], source: str | None) -> Reading:
@@ -201,4 +241,4 @@ def _inherited(given: Reading, reading: Reading, before: Reading) -> str | None:
         ("--encoding", given.encoding, reading.encoding),
     )
     words = [word for flag, own, used in options if used and not own for word in (flag, used)]
-    return f"The file was read like the last one: {shlex.join(words)}" if words else None
+    return f"These options are those of the last file: {shlex.join(words)}" if words else None

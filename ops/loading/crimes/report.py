@@ -20,7 +20,8 @@ def hour_chart(hours: Sequence[int], without_hour: int, blocks: str = _BLOCKS) -
     """Draw a bar chart of crimes by hour. `blocks` are the bar characters, from empty to full."""
     most = max(hours, default=0)
     if not most:
-        return ["No crime has an hour, so the risk is the same by day and by night."]
+        note = "No crime has an hour in this file, so its crimes count alike by day and by night."
+        return [note] if without_hour else []
     steps = len(blocks) - 1
     # Round up, so that an hour with even one crime is visible.
     heights = [-(-count * steps * _CHART_ROWS // most) for count in hours]
@@ -61,7 +62,8 @@ def print_import(title: str, summary: Summary, *, is_whole: bool = True) -> None
     if is_whole:
         is_unicode = (sys.stdout.encoding or "").lower().startswith("utf")
         chart = hour_chart(summary.hours, summary.without_hour, _BLOCKS if is_unicode else " .#")
-        echo("\n".join(chart))
+        for line in chart:
+            echo(line)
     for note in summary.notes:
         echo(printable(note))
     if summary.unknown_categories:

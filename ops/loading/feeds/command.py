@@ -9,7 +9,7 @@ import typer
 from typer import Argument, Option
 
 from ops.loading.city_names import city_id_of, stored_name
-from ops.loading.crimes import formats
+from ops.loading.crimes import formats, readings
 from ops.loading.crimes.formats import FormatName
 from ops.loading.crimes.headings import words
 from ops.loading.feeds import catalogue, sources, web
@@ -78,6 +78,7 @@ def add(
                 "publisher is the same, or else a new name, so that neither overwrites the other"
             )
         formats.wanted(FormatName.AUTO, feed.mapping, feed.source)  # Fail before the download.
+        _point_out_zone(connection, city_id, feed)
         feeds.refresh(connection, client, feed)
         listed = "select core.crime_sources(%s)"
         names = [name for (name,) in connection.execute(listed, [city_id])]
@@ -183,3 +184,15 @@ def _examine(client: web.Web, entry: catalogue.Entry) -> str:
         if not (count := table.count()):
             raise OperatorError(f"{entry.url} has no rows")
     return f"{count:,} rows with the expected columns"
+
+
+def _point_out_zone(connection: psycopg.Connection, city_id: int, feed: Feed) -> None:
+    """Name the zone of the source's files. A portal's API often has another, so it is not taken."""
+    if feed.source is None or feed.time_zone:
+        return
+    earlier = readings.recall(connection, city_id, feed.source)
+    if zone := next((each.time_zone for each in earlier), None):
+        typer.echo(
+            f"The last file of {feed.source} was read in {zone}, but the feed is read in the "
+            f"city's zone. If that is wrong, add the feed again with --time-zone {zone}."
+        )

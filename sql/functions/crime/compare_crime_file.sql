@@ -41,11 +41,13 @@ begin
     where f.city_id = p_city_id and f.file_digest = p_file_digest;
     perform core.reject_coarse_crimes(v_city, v_load) where not p_keeps_piles;
     perform core.reject_placeholder_crimes(v_load, p_keeps_piles);
+    perform core.mark_bare_withdrawals(v_load) where exists (select from core.crime_candidates as c where c.reason = 'time');
     perform core.match_crimes();
     perform core.follow_corrections(v_load);
     perform core.find_missing_crimes(v_city, v_load);
     perform core.keep_missing_crimes(v_load);
     perform core.note_namesakes(v_load);
+    perform core.note_unsettled_ids(v_load) where p_columns ? 'id';
     perform core.leave_out_rows(v_load);
     return v_load;
 end

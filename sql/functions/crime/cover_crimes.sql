@@ -2,6 +2,10 @@ create or replace function core.cover_crimes(p_city core.cities, p_given geometr
 language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_moved constant jsonb := (
+        select coalesce(jsonb_object_agg(core.publishers_id(c.source_id), true), '{}') from core.crime_candidates as c where c.reason = 'superseded'
+    );
 begin
     insert into core.crime_coverage as v (source, city_id, area, area_method, covered_period, crimes_since_area)
     select
@@ -27,9 +31,12 @@ begin
                     date_trunc('month', c.day) as month,
                     min(c.day) as since,
                     max(c.day + case c.time_precision when 'month' then interval '1 month' else interval '1 day' end) as until,
-                    sum(c.rows) as rows
+                    sum(c.rows) as rows,
+                    bool_and(c.are_moved) as are_moved
                 from (
-                    select n.source, date_trunc('day', n.published_at at time zone p_time_zone) as day, n.time_precision, count(*) as rows
+                    select
+                        n.source, date_trunc('day', n.published_at at time zone p_time_zone) as day, n.time_precision, count(*) as rows,
+                        bool_and(v_moved ? core.publishers_id(n.source_id)) as are_moved
                     from core.crime_candidates as n
                     where n.action in ('loaded', 'replaced', 'unchanged')
                     group by 1, 2, 3
@@ -39,6 +46,17 @@ begin
         ) as m
         -- Ignore months with under 1 % of the rows of a typical month, because those rows are probably misdated.
         where m.rows >= m.usual_rows / 100
+            -- A file of late reports has no typical month, so also compare a nearly whole month with the last covered one.
+            and not (m.until - m.since > interval '20 days' and exists (
+                select from core.crime_key as k
+                inner join core.crime_coverage as e on e.source = k.source and e.city_id = p_city.city_id
+                where k.source = m.source and k.published_at >= upper(e.covered_period) - interval '31 days' and k.published_at < upper(e.covered_period)
+                offset 100 * m.rows
+            ))
+            -- Corrected dates do not show that their new month is published, unless they are a tenth of all crimes.
+            and not (m.are_moved and exists (
+                select from core.crime_key as k where k.source = m.source offset 10 * (select count(*) from jsonb_object_keys(v_moved))
+            ))
         group by m.source
     ) as f
     left join core.crime_coverage as o on o.source = f.source and o.city_id = p_city.city_id

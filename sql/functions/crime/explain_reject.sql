@@ -36,7 +36,8 @@ begin
     delete from core.crime_staging;
     problem := v_found.reason;
     sentence := core.reject_sentence(v_found, v_load, v_fields, v_city)
-        || case when v_swapped is not null and problem is not null then ' Exchanged, its coordinates would do.' else '' end;
+        || case when v_swapped is not null and problem is not null then ' Exchanged, its coordinates would do.' else '' end
+        || case when v_reject.standing = 'outdated' then ' A later file has corrected this row, so you can discard it.' else '' end;
     changes := case when problem is not null then v_swapped end;
 end
 $$;

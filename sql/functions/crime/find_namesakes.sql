@@ -73,8 +73,13 @@ select
     rtrim(p.source_id, '0123456789') = rtrim(p.stored_id, '0123456789') as is_same_month,
     p.source_id = p.stored_id as is_same_number,
     p.is_alone,
-    -- Allow about 10 m for rounding. Of a crime in an archived month, only the time is known.
-    coalesce(st_dwithin(p.geom, d.geom, 0.0001), p.occurred_at = p.stood_at) as is_same_place,
+    -- Allow about 10 m for rounding, or 50 m at the same time of day. Of an archived crime, we know only the time.
+    coalesce(st_dwithin(p.geom, d.geom, case
+        when p.time_precision = 'exact'
+            and (p.occurred_at at time zone p_load.time_zone)::time = (p.stood_at at time zone p_load.time_zone)::time
+            then 0.0005
+        else 0.0001
+    end), p.occurred_at = p.stood_at) as is_same_place,
     coalesce(lower(p.published_category) = lower(d.published_category), p.occurred_at = p.stood_at) as is_same_kind
 from pairs as p
 left join crimes as d on p.source = d.source and p.stored_id = d.source_id and p.stood_at = d.occurred_at

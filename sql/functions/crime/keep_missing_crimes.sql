@@ -10,6 +10,7 @@ set jit = 'off'
 set work_mem = '64MB'
 as $$
 declare
+    v_zone constant text := p_load.time_zone;
     -- A file of changes that is imported twice repeats stored crimes too, but that does not make it a whole file.
     v_is_repeated constant boolean := p_load.file_digest is not distinct from (
         select l.file_digest from core.crime_loads as l
@@ -74,44 +75,68 @@ begin
     grouped as (
         select s.*, bool_or(s.is_unchanged) over of_month and avg(s.is_held::integer) over of_month > 0.5 as is_month_whole
         from standing as s
-        window of_month as (partition by s.source, date_trunc('month', s.published_at, p_load.time_zone))
+        window of_month as (partition by s.source, date_trunc('month', s.published_at, v_zone))
+    ),
+    -- A stored crime next to either end of the file shows that the file has only a part of that day or month.
+    -- The old version of a replaced crime is no such neighbour.
+    ends as materialized (
+        select
+            h.source, h.since, h.until,
+            (select max(k.published_at) from core.crime_key as k where k.source = h.source and k.published_at < least(h.since, o.since)) as earlier,
+            (select min(k.published_at) from core.crime_key as k where k.source = h.source and k.published_at > greatest(h.until, o.until)) as later
+        from (select s.source, min(s.published_at), max(s.published_at) from standing as s where s.is_held group by 1) as h (source, since, until)
+        left join (
+            select k.source, min(k.published_at), max(k.published_at)
+            from core.keys_of_imported_ids() as k inner join core.crime_candidates as c using (source, source_id)
+            where c.action = 'replaced'
+            group by k.source
+        ) as o (source, since, until) on o.source = h.source
     ),
     counted as (
         select
             s.source, s.source_id, s.is_held,
-            bool_or(s.is_unchanged) over around and not v_is_repeated as repeats_crimes,
-            s.published_at between
-                min(s.published_at) filter (where s.is_held) over of_source
-                and max(s.published_at) filter (where s.is_held) over of_source as is_between,
+            s.published_at between e.since and e.until as is_between,
+            date_trunc('day', s.published_at, v_zone) in (date_trunc('day', e.earlier, v_zone), date_trunc('day', e.later, v_zone)) as is_day_cut,
+            date_trunc('month', s.published_at, v_zone) in (date_trunc('month', e.earlier, v_zone), date_trunc('month', e.later, v_zone)) as is_month_cut,
+            count(*) filter (where s.is_unchanged and not v_is_repeated) over around as repeated_around,
             count(*) filter (where s.is_held) over around as held_around,
             count(*) filter (where not s.is_held) over around as missing_around,
             count(*) filter (where s.is_held) over of_kind as held_of_kind,
             count(*) filter (where not s.is_held) over of_kind as missing_of_kind,
             count(*) filter (where s.is_held) over of_place as held_of_place,
             count(*) filter (where not s.is_held) over of_place as missing_of_place
-        from grouped as s
+        from grouped as s left join ends as e on e.source = s.source
         window
-            of_source as (partition by s.source),
             of_kind as (partition by s.source, s.is_month_whole, s.kind),
             of_place as (partition by s.source, s.is_month_whole, s.cell),
             around as (
-                partition by s.source, date_trunc('month', s.published_at, p_load.time_zone)
+                partition by s.source, date_trunc('month', s.published_at, v_zone)
                 order by s.published_at, s.source_id rows between 10 preceding and 10 following
             )
-    )
-    update core.crime_candidates as c set action = 'kept'
-    from counted as n
-    where c.action = 'removed' and c.source = n.source and c.source_id = n.source_id
-        and not coalesce(
+    ),
+    judged as (
+        select n.source, n.source_id, n.is_month_cut and not n.is_held as is_doubtful, coalesce(
             n.is_between
-            and (n.is_held or n.repeats_crimes or n.held_around >= 10)
+            and case
+                when n.is_held then true
+                when n.is_day_cut then false
+                when n.is_month_cut then 2 * n.repeated_around >= greatest(10, n.held_around)
+                else n.repeated_around > 0 or n.held_around >= 10
+            end
             and n.held_around >= 2 * n.missing_around
             and (n.missing_of_kind <= 2 or n.held_of_kind >= 9 * n.missing_of_kind)
             and (n.missing_of_place <= 2 or n.held_of_place >= 9 * n.missing_of_place),
             false
-        );
+        ) as is_withdrawn
+        from counted as n
+    )
+    update core.crime_candidates as c set
+        action = case when j.is_withdrawn then 'removed' else 'kept' end,
+        reason = case when j.is_doubtful then 'doubtful' end
+    from judged as j
+    where c.action = 'removed' and c.source = j.source and c.source_id = j.source_id;
 
-    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(p_load.time_zone)
+    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(v_zone)
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
         and exists (select from core.crime_candidates as c where c.action = 'kept');
     delete from core.crime_candidates as c where c.action = 'kept';
@@ -119,4 +144,4 @@ end
 $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
-'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A superseded crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';
+'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A superseded crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';

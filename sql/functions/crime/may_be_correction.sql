@@ -2,6 +2,9 @@ create or replace function core.may_be_correction(p_pair core.crime_namesakes, p
 language sql immutable parallel safe security invoker
 as $$
 select case
+    -- A placeholder such as "N/A" or "0" is no id, so the place or the exact time must agree.
+    when core.publishers_id(p_pair.stored_id) ~* '^(\W*(0*|n\W?a|nan|nil|none|null|unk|unknown|pending|tb[ad])\W*|-1)$'
+        and not p_pair.is_same_place then p_pair.gap = interval '0' and p_pair.time_precision = 'exact'
     when p_pair.gap = interval '0' then true
     -- Publishers of whole months also blur places, so two crimes can look alike.
     when p_pair.time_precision = 'month' then p_pair.is_same_month

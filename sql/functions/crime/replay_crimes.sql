@@ -4,7 +4,6 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_load core.crime_loads;
-    v_settled bigint;
     v_done bigint := 0;
 begin
     perform pg_advisory_xact_lock(hashtext('saferoute import'));
@@ -24,8 +23,7 @@ begin
             replayed_as = case when c.action <> 'outdated' then c.source_id end
         from core.crime_candidates as c
         where r.reject_id = c.line_number and c.action in ('loaded', 'unchanged', 'outdated');
-        get diagnostics v_settled = row_count;
-        v_done := v_done + v_settled;
+        v_done := v_done + (select count(*) from core.crime_candidates as c where c.action in ('loaded', 'unchanged'));
         delete from core.crime_candidates as c where c.action not in ('loaded', 'removed');
         perform core.write_crimes();
         delete from core.crime_candidates;
@@ -36,4 +34,4 @@ end
 $$;
 
 comment on function core.replay_crimes(bigint[]) is
-'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many rows left the quarantine. A row replaces an older version of its crime, and is discarded if the publisher has sent a newer one. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';
+'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many of them are now stored. A row replaces an older version of its crime, and is discarded if the publisher has sent a newer one. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';

@@ -21,7 +21,7 @@ begin
         group by n.line_number
     ) as r;
 
-    if core.has_reused_ids(p_source) then
+    if core.has_reused_ids(p_source) or core.has_restarted_ids(p_source) then
         return true;
     elsif v_found.strangers < 2 or 2 * v_found.strangers <= v_found.changed then
         return false;

@@ -23,7 +23,7 @@ inner join core.cities as c on l.city_id = c.city_id
 where l.load_id in (
     select max(o.load_id) from core.crime_loads as o
     where o.city_id = p_city_id and o.publisher is not null
-    group by o.publisher, o.header, o.options ->> 'mapping'
+    group by o.publisher, o.header, o.options is null, o.options ->> 'mapping'
 )
 order by l.options is null asc, l.load_id desc
 $$;

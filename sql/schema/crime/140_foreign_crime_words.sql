@@ -126,6 +126,11 @@ insert into core.crime_category_words (words, category) values
 ('zwangsprostitution', 'human trafficking'),
 ('ausbeutung arbeitskraft', 'human trafficking'),
 
+-- Dutch and Italian
+('mensenhandel', 'human trafficking'),
+('tratta persone', 'human trafficking'),
+('tratta umani', 'human trafficking'),
+
 -- Hindi
 ('मानव तस्करी', 'human trafficking'),
 ('बाल तस्करी', 'human trafficking'),

@@ -47,6 +47,14 @@ def test_times_from_arcgis_equal_those_of_the_file(db, portal, run, tmp_path):
     same_as_the_file(db, portal, run, tmp_path, ["arcgis"])
 
 
+def test_a_new_feed_names_the_zone_of_its_sources_files(db, portal, run, tmp_path):
+    run("import", "osm", write_map(tmp_path / "Town.osm.pbf", GRID), "--time-zone", "Europe/Paris")
+    (path := tmp_path / "crimes.csv").write_bytes(as_csv(portal.columns, portal.rows))
+    run("import", "crime", path, "--city", "Town", "--source", "police", "--time-zone", "UTC")
+    said = run("feeds", "add", "Town", portal.url + ADDRESSES["arcgis"], "--source", "police")
+    assert "again with --time-zone UTC" in said
+
+
 def test_a_refresh_fetches_only_changed_months(db, portal, run, tmp_path, monkeypatch):
     monkeypatch.setattr(months, "FEW_ROWS", 0)
     monkeypatch.setattr(months, "period", lambda _: 1)

@@ -9,7 +9,7 @@ select is_empty(
         'COMPELLING PROSTITUTION', 'Human trafficking / aggravated assault', 'Human trafficking investigation',
         'Immoral Traffic (Prevention) Act', 'Trata de personas', 'Trata de seres humanos', 'Tráfico de menores', 'Tráfico de pessoas',
         'Redução a condição análoga à de escravo', 'Traite des êtres humains', 'Traite de personnes', 'Menschenhandel',
-        'Förderung des Menschenhandels', 'Zwangsprostitution', 'मानव तस्करी'
+        'Förderung des Menschenhandels', 'Zwangsprostitution', 'मानव तस्करी', 'Mensenhandel', 'Tratta di persone'
     ]) where category is distinct from 'human trafficking'$$,
     'trafficking is recognised in each of our languages'
 );
