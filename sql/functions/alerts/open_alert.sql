@@ -12,11 +12,18 @@ begin
     )));
     p_call.kept_facts := core.alert_facts(p_call.user_id, p_call.journey_id);
     for v_attempt in 1..2 loop
-        v_alert := core.apply_alert_event(
-            p_call, p_event, case p_event when 'alarm' then 'watch' else 'walker' end,
-            core.call_content(p_call, p_left_out) || jsonb_build_object('position_from', p_position_from)
-            || case p_event when 'duress_code' then '{"shown": "resolved"}' else '{}' end::jsonb
-        );
+        begin
+            v_alert := core.apply_alert_event(
+                p_call, p_event, case p_event when 'alarm' then 'watch' else 'walker' end,
+                core.call_content(p_call, p_left_out) || jsonb_build_object('position_from', p_position_from)
+                || case p_event when 'duress_code' then '{"shown": "resolved"}' else '{}' end::jsonb
+            );
+        exception when unique_violation then
+            -- An alert that was deleted by hand may have left its ledger, which row security hides.
+            if v_attempt = 2 then
+                raise;
+            end if;
+        end;
         exit when v_alert.alert_id is not null;
         p_call.alert_id := core.uuid_v7();
         p_left_out := array_append(p_left_out, 'alert_id');
