@@ -50,10 +50,11 @@ begin
     if not v_has_followed then
         select st_transform(st_collect(w.door_m, w.building_m), 4326) into v_building from core.watches as w where w.journey_id = v_walk.journey_id;
         -- One position from the start would hide the next minutes of a phone whose clock is slow.
-        v_has_slow_source := exists (
+        v_has_slow_source := p_journey_id is not null and exists (
             select from core.journeys as j inner join core.live_positions as l using (journey_id)
-            where j.user_id = p_tracker.user_id and j.ended_at is null and l.recorded_at < j.started_at
-                and p_journey_id is not null and now() - l.recorded_at between '1 minute' and '10 minutes'
+            -- num_nonnulls rules out the index of all open walks, as in core.checked_sos_call.
+            where j.user_id = p_tracker.user_id and num_nonnulls(j.ended_at) = 0 and l.recorded_at < j.started_at
+                and now() - l.recorded_at between '1 minute' and '10 minutes'
         );
     end if;
     for v_point in
