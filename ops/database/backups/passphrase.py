@@ -1,7 +1,7 @@
 """Check and change the passphrase of a backup repository.
 
 pgBackRest encrypts only two index files with the passphrase, and they hold the keys of all other
-files. Encrypting them anew therefore changes the passphrase of every backup.
+files. Re-encrypting the two index files therefore changes the passphrase of every backup.
 """
 
 from contextlib import suppress

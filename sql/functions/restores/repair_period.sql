@@ -67,7 +67,7 @@ begin
             end;
         end loop;
     end;
-    -- A drop fires no trigger, so the risk may or may not still count these crimes. This makes its refresh start anew.
+    -- A drop fires no trigger, so the risk may or may not still count these crimes. Force a full refresh of the risk.
     if v_is_crimes and brought_back + corrected > 0 then
         update core.city_risk set absent_periods = '{-infinity}';
     end if;
