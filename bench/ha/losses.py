@@ -16,7 +16,7 @@ from tests.support.waiting import wait_for
 
 IN_A_RUN = 5
 """Failovers in one run, under continuous load. Each begins with a healthy cluster."""
-RUNS = {"replication stalled": 4, "partition": 4}
+RUNS = 4
 POINTS = ("points", "points lost")
 _STALLED_S = 2.0
 _WHOLE_S = 120.0
@@ -105,4 +105,22 @@ def results() -> list[Figure]:
         violations("writes of an old primary", {"two primaries"}),
         violations("other rules of the checker broken", others),
         figure("positions lost of a million acknowledged", gone / max(points, 1) * 1e6),
+        *_of_newest_commit([run for run in made if run.what in STRIKES]),
+    ]
+
+
+def _of_newest_commit(made: list[Run]) -> list[Figure]:
+    """Summarise the runs of the commit that was measured last. Older runs say little about it."""
+    newest = [run for run in made if run.origin["commit"] == made[-1].origin["commit"]]
+    if not newest:
+        return []
+    counts = (
+        ("failovers", sum(run.failovers for run in newest), None),
+        ("calls for help acknowledged", sum(run.counts.get("sos", 0) for run in newest), None),
+        ("calls for help or journeys lost", sum(r.broken.get("lost", 0) for r in newest), "<= 0"),
+    )
+    origin = runs.origin_of(newest)
+    return [
+        (Result(f"newest runs: {name}", count, "", goal=goal, rounds=len(newest)), origin)
+        for name, count, goal in counts
     ]

@@ -40,7 +40,10 @@ def main() -> None:
         "--again", action="store_true", help="discard this machine's runs of these parts first"
     )
     parser.add_argument(
-        "--runs", type=int, default=outages.RUNS, help="runs of each fault in the part outages"
+        "--runs",
+        type=int,
+        help="runs of each fault that this machine should have on record "
+        f"(default: {outages.RUNS} in the part outages, and {losses.RUNS} in loss)",
     )
     given = parser.parse_args()
     parts = () if given.told else given.only or PARTS
@@ -55,10 +58,10 @@ def main() -> None:
     record(measured | {"outages": outages.results(), "loss": losses.results()})
 
 
-def break_things(parts: Sequence[str], outage_runs: int, *, again: bool) -> None:
+def break_things(parts: Sequence[str], count: int | None, *, again: bool) -> None:
     """Perform the fault-injection runs that are not yet recorded in `runs.jsonl`."""
-    wanted = dict.fromkeys(outages.FAULTS, outage_runs) if "outages" in parts else {}
-    wanted |= losses.RUNS if "loss" in parts else {}
+    wanted = dict.fromkeys(outages.FAULTS, count or outages.RUNS) if "outages" in parts else {}
+    wanted |= dict.fromkeys(losses.STRIKES, count or losses.RUNS) if "loss" in parts else {}
     wanted |= dict.fromkeys(outages.VARIANTS, outages.VARIANT_RUNS) if "variants" in parts else {}
     if not (wanted if again else runs.missing(wanted)):
         return

@@ -34,3 +34,16 @@ def test_a_violation_names_the_machine_on_which_it_happened():
     by_measure = {result.measure: on["machine"] for result, on in losses.results()}
     assert by_measure["other rules of the checker broken"] == "late"
     assert by_measure["writes of an old primary"] == machine()
+
+
+def test_the_newest_runs_are_counted_apart_without_hiding_an_earlier_loss():
+    made = [
+        Run("partition", 5, counts={"sos": 70}, broken={"lost": 1}, origin={"commit": "old"}),
+        Run("partition", 5, counts={"sos": 20}, origin={"commit": "new"}),
+        Run("replication stalled", 5, counts={"sos": 10}, origin={"commit": "new"}),
+    ]
+    runs.FILE.write_text("".join(json.dumps(asdict(run)) + "\n" for run in made))
+    found = {result.measure: (result.value, on["commit"]) for result, on in losses.results()}
+    assert found["newest runs: calls for help acknowledged"] == (30, "new")
+    assert found["newest runs: calls for help or journeys lost"] == (0, "new")
+    assert found["acknowledged calls for help or journeys lost"] == (1, "old")
