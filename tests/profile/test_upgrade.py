@@ -1,7 +1,8 @@
 """Upgrade an earlier release on one server, under calls and with an open alert.
 
 The server is a public one with its own settings file, so it needs no system user and no unit.
-`tests/machines/test_one_server.py` covers those. The tests run in order on one server.
+`tests/machines/test_one_server.py` covers those. The first test upgrades the previous release. The
+others run in order on one server, whose release is so old that PostgreSQL must restart.
 """
 
 import os
@@ -10,6 +11,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -18,7 +20,7 @@ from uuid import uuid4
 import pytest
 
 from ops.servers.supervision import Supervisor
-from tests.migration.releases import NEEDS_RESTART
+from tests.migration.releases import NEEDS_RESTART, PREVIOUS
 from tests.support import named_town
 from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, summary
@@ -85,10 +87,12 @@ def folder() -> Iterator[Path]:
         yield Path(name)
 
 
-@pytest.fixture(scope="module")
-def server(folder: Path) -> Iterator[Server]:
+@contextmanager
+def serving(release: str, folder: Path) -> Iterator[Server]:
+    """Run a release under calls, and then give its clone the files of the working tree."""
+    folder.mkdir()
     server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
-    check_out(server.clone, NEEDS_RESTART)
+    check_out(server.clone, release)
     try:
         # The self-test calls the public address, so that must be a port of this test's own.
         public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
@@ -104,6 +108,30 @@ def server(folder: Path) -> Iterator[Server]:
                 traffic.kill()
     finally:
         server.attempt("stack", "clean", "--yes")
+
+
+@pytest.fixture(scope="module")
+def server(folder: Path) -> Iterator[Server]:
+    with serving(NEEDS_RESTART, folder / NEEDS_RESTART) as server:
+        yield server
+
+
+def test_the_previous_release_is_upgraded_under_calls_with_an_open_alert(folder: Path) -> None:
+    walk = (
+        "select array[a.state, w.state, a.alert_id::text]"
+        " from core.alerts as a inner join core.watches as w using (journey_id)"
+    )
+    with serving(PREVIOUS, folder / PREVIOUS) as server:
+        before, pids = server.ask(walk), server.pids()
+        assert before[:2] == ["active", "active"]
+        said = server.run("upgrade")
+        made = server.calls_after(0)
+        print(said, summary(made))
+        assert not failed(made)
+        kept = {name for name, pid in server.pids().items() if pids.get(name) == pid}
+        assert kept == {"primary", "redis-1", "gateway"}
+        assert "nothing to apply" in server.run("migrate", "--dry-run")
+        assert server.ask(walk) == before
 
 
 def test_a_dry_run_lists_the_steps_and_changes_nothing(server: Server) -> None:
