@@ -4,7 +4,7 @@ import psycopg
 from typer.main import get_command
 
 from common.settings import Settings
-from ops.cli.reference import commands, environment, performance
+from ops.cli.reference import commands, environment
 from ops.cli.reference.command import pages
 from ops.command import app
 
@@ -46,8 +46,3 @@ def test_the_page_of_commands_lists_every_option() -> None:
     ]
     assert not missing
     assert "`--lock-timeout`=`0.1`" in rows["saferoute migrate"]
-
-
-def test_the_performance_page_lists_every_benchmark_that_has_a_headline() -> None:
-    page = performance.page()
-    assert not [name for name in performance.LABELS if f"|[{name}](" not in page]

@@ -31,3 +31,5 @@ def pages(connection: psycopg.Connection, command: Any) -> Iterator[tuple[Path, 
     yield MANUAL / "reference" / "commands.md", commands.page(command)
     yield MANUAL / "reference" / "environment.md", environment.page()
     yield MANUAL / "performance.md", performance.page()
+    readme = REPOSITORY / "README.md"
+    yield readme, performance.with_figures(readme.read_text())

@@ -1,7 +1,12 @@
-"""Generate docs/performance.md from the `result.json` files of the benchmarks."""
+"""Generate docs/performance.md and the README's figures from the results of the benchmarks.
+
+bench/performance.toml chooses the figures, and has their texts.
+"""
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+import re
+import tomllib
+from collections.abc import Mapping, Sequence
 from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
@@ -10,148 +15,40 @@ from common.system.paths import REPOSITORY
 from ops.cli.reference.markdown import table
 
 Entry = Mapping[str, Any]
-TOLERANCE = 0.1
-_SPEED_UNITS = {"s", "ms", "µs", "us", "1/s", "rows/s"}
-"""The units of times and rates. Only these vary between runs, so only they have a `TOLERANCE`."""
+BENCH = REPOSITORY / "bench"
+MISSING = "not measured yet"
 _UNIT_NAMES = {"us": "µs", "1/s": "a second"}
-_UNKNOWN = "not recorded"
+_PLACEHOLDER = re.compile(r"\{([^{}|]+?)(?: \| (number|ratio))?\}")
 _PAGE = """\
 # Performance
 
-`saferoute reference` generates this page from `bench/*/result.json`, which hold all figures.
-`make bench QUESTION=alerts` repeats one benchmark.
+<a id="missed-goals"></a>
 
-- **Compared** is our figure divided by that of the strongest peer measured, or of a baseline. The
-  peers are the router Valhalla, the API server PostGraphile, the tile server tipg, the importer
-  osm2pgsql, and the libraries socket.io, `limits` and pg_partman.
-- **Missed goal** shows every goal that any benchmark misses. A goal with × applies to the
-  comparison. "Noise" marks a time or rate within 10 % of its goal.
-- **Age** is the number of commits between a result and the newest one. An old figure may no longer
-  be true.
+This page answers five questions, and then lists further figures by topic. Each benchmark's own page
+has its method, its goals and the goals that it misses. `make bench QUESTION=alerts` repeats one
+benchmark, and `saferoute reference` generates this page from the results.
+
+A figure's *age* is the number of commits between its measurement and the newest one. An old figure
+may no longer be true.
+
+{answers}
+## Further figures
+
+- **Compared** is our figure divided by that of the strongest peer measured, or of a baseline. It is
+  empty if neither was measured. The peers are the router Valhalla, the API server PostGraphile, the
+  tile server tipg, the importer osm2pgsql, and the libraries socket.io, `limits` and pg_partman.
 - **Machine** is {machines}. Times from different machines cannot be compared.
+- **p99** is the time that 99 % of the cases stay within.
 
-{figures}"""
-LABELS = {
-    "risk": {
-        "later street violence": "next year's street violence along the safest night walk in "
-        "Washington",
-        "length of the safest walk": "length of that walk",
-        "isolated metres of the safest walk": "its isolated stretches, such as tunnels and park "
-        "paths",
-        "length of the cautious walk in Porto": "length of a night walk in Porto, without crime "
-        "data",
-        "trips with more than 500 * Baltimore": "night walks in Baltimore with over 500 m isolated",
-    },
-    "routing": {
-        "2 km, /route/v1": "a route of 2 km with turn-by-turn guidance over HTTP, median",
-        "2 km, the console's call": "the same with up to three alternatives, as in the console",
-        "metropolis: 2 km, /route/v1": "one such route in a made-up metropolis",
-    },
-    "alerts": {
-        "median of runs: call until its texts": "SOS until its SMS are sent, p99, median of "
-        "several runs",
-        "median of runs: call until every": "SOS until online contacts see it, p99, in those runs",
-        "call until its texts are at the provider, p99": "SOS until its SMS are sent, p99, in a "
-        "single run",
-        "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
-        "that run",
-        "a crowd, by default: a new": "an SOS behind a crowd, at one SMS part a second, by default",
-        "*stated: a new": "that SOS, if the sender's rate is stated",
-        "*stated: each walker": "until each of the crowd's 100 walkers then has one contact told",
-        "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
-        "*hangs: the same": "the same once the hanging provider is skipped",
-        "*HTTP 200: SOS to SMS": "SOS until SMS if one provider refuses, p99",
-        "*HTTP 200: the same": "the same once the refusing provider is skipped",
-        "*is down: SOS to SMS": "SOS until SMS if one provider is down, p99",
-        "*is down: the same": "the same once the stopped provider is skipped",
-        "killed in turn: contacts and": "contacts missed while processes keep crashing",
-        "killed in turn: from the last call": "time to send the backlog of 20,000 SOS calls after "
-        "those crashes",
-        "simulated walks: false alarms": "false alarms on 3,000 simulated walks",
-        "simulated walks: needless warnings": "needless warnings to their walkers",
-        "simulated walks: missing walkers": "missing walkers never reported",
-        "simulated walks: * phone dies": "dead phone until the alarm, median",
-    },
-    "ha": {
-        "postmaster killed on *EPYC*for help": "an SOS waits if a cluster's primary crashes, "
-        "median",
-        "host dead on *EPYC*for help": "the same if its host dies",
-        "switchover on *EPYC*for help": "the same in a planned switchover",
-        "postmaster killed on *Xeon*for help": "the crash on an overloaded Xeon",
-        "host dead on *Xeon*for help": "the dead host there",
-        "switchover on *Xeon*for help": "the switchover there",
-        "other rules of the checker": "runs on that Xeon whose messages were over a minute late",
-        "acknowledged calls for help or journeys lost": "SOS calls or walks lost in failovers",
-        "positions lost of a million": "positions lost in them, per million",
-        "nginx: CPU per call, record_points": "nginx's CPU per upload of positions",
-    },
-    "capacity": {
-        "users at the limit": "one server's capacity in the busiest hour of a simulated New "
-        "Year's Eve",
-        "busy host: users": "the same on a busy host",
-        "slower CPU: users": "the same on the slower Xeon",
-        "hold: calls refused": "calls refused during maintenance and an import, at 70 % of "
-        "capacity",
-        "hold: error of the CPU forecast": "error of the planner's CPU forecast meanwhile",
-        "overload of *SOS answered": "SOS calls answered at three times capacity",
-        "overload: SOS, p99": "their latency, p99",
-    },
-    "primary": {
-        "users whose writes": "capacity of the primary database alone, for that hour's writes"
-    },
-    "scale_out": {
-        "SOS during a flood of searches, median": "response to an SOS during a flood of route "
-        "searches, median",
-        "calls of four stateless hosts": "calls answered by four hosts with an eighth of a "
-        "core each",
-    },
-    "rpc": {"throughput of one process, my_journeys": "calls answered by one API process"},
-    "limits": {"counter, 16 in flight, cpu": "CPU per rate-limit check"},
-    "live": {
-        "p99 until it is there, 1 x 1,000": "a position reaches 1,000 watchers, p99",
-        "CPU per message, 1,000 x 3": "CPU to send a position to a watcher",
-        "memory of an idle watcher": "memory per idle watcher",
-    },
-    "places": {
-        "Helsinki: the right result is first": "searches with a typo that find the right place "
-        "first, in Helsinki",
-        "SOS until its first message": "SOS until its first message, which names the street, "
-        "median",
-    },
-    "tiles": {"from a standby, p50": "uncached map tile, median"},
-    "web": {"usable in Chromium": "time until the web console is usable, on a CPU slowed fourfold"},
-    "import": {
-        "400,000 crimes: time": "importing 400,000 crimes",
-        "CPU of the import of a map": "CPU to import Porto's map",
-        "map of ??,??? edges: CPU": "the same for a small made-up city",
-        "map of ?,???,??? edges: CPU": "the same for a metropolis",
-        "map of ?,???,??? edges: peak memory of cutting": "memory to cut that metropolis from a "
-        "map file",
-        "feed of * one more day: WAL": "WAL written to import one more day of crimes",
-        "20 new crimes on top of ten years": "importing 20 crimes on top of ten years",
-    },
-    "retention": {
-        "worst insert of a window, saferoute * worst": "slowest insert while expired positions are "
-        "dropped"
-    },
-    "repair": {"repair of a million positions": "repair of a million dropped positions"},
-    "planning": {
-        "saferoute partitions list": "listing 6,000 partitions with `saferoute partitions`",
-        "saferoute partitions health": "checking their health",
-    },
-    "command": {
-        "saferoute --help": "`saferoute --help`",
-        "saferoute replicas status": "`saferoute replicas status`",
-    },
-    "analysts": {
-        "a year by ward: crimes_in": "a year's crimes by ward, with `crimes_in`",
-        "a year by ward: a join": "the same by joining the view `crimes`",
-    },
-}
-"""The figures to show, grouped by benchmark. A missed goal is shown even if it is not here.
+{topics}"""
+_ANSWER = """\
+## {title}
 
-Each key is a glob that matches the start of a measurement's name in `result.json`, and each value
-is the label to show.
+**{answer}** {but}
+
+- **Load:** {load}
+- **Strongest peer:** {peer}
+- **Machine and method:** {origins}
 """
 _BASELINES = {
     "Valhalla*": "Valhalla",
@@ -175,40 +72,100 @@ _SEPARATE_PEERS = {
 """For measurements whose peer has an entry of its own: that entry's name, and the peer's."""
 
 
-def page(bench: Path = REPOSITORY / "bench") -> str:
-    """Return the page: the main figures, every missed goal, and where they were measured."""
-    results: dict[str, list[Entry]] = {name: [] for name in LABELS}
-    for file in sorted(bench.glob("*/result.json")):
-        results[file.parent.name] = json.loads(file.read_text())
-    newest = max((e.get("commit_number", 0) for each in results.values() for e in each), default=0)
-    rows = []
-    letters: dict[str, str] = {}
-    for name, entries in results.items():
-        method = f"[{name}](../bench/{name}/README.md)"
-        for label, entry in shown(name, entries):
+class _Results:
+    """The recorded entries of all benchmarks."""
+
+    def __init__(self, bench: Path) -> None:
+        self.entries: dict[str, list[Entry]] = {
+            file.parent.name: json.loads(file.read_text()) for file in bench.glob("*/result.json")
+        }
+        self.newest: int = max(
+            (entry.get("commit_number", 0) for each in self.entries.values() for entry in each),
+            default=0,
+        )
+
+    def find(self, measure: str) -> tuple[str, Entry | None]:
+        """Return the benchmark and the entry that "BENCHMARK: GLOB" names."""
+        name, _, start = measure.partition(": ")
+        entries = self.entries.get(name, [])
+        return name, _strongest([each for each in entries if fnmatch(each["measure"], f"{start}*")])
+
+    def age(self, entry: Entry) -> int:
+        """Return the number of commits between this entry and the newest."""
+        return self.newest - int(entry["commit_number"])
+
+    def fill(self, text: str) -> str:
+        """Replace the placeholders of a text with their figures."""
+
+        def figure(placeholder: re.Match[str]) -> str:
+            _, entry = self.find(placeholder[1])
             if entry is None:
-                rows.append((label, "not measured yet", "", "", "", "", method))
-                continue
-            age = newest - entry["commit_number"] if "commit_number" in entry else _UNKNOWN
-            cells = (_figure(entry), _comparison(entry, entries), _missed_goal(entry), str(age))
-            machine = entry.get("machine", _UNKNOWN)
-            letter = letters.setdefault(machine, chr(ord("A") + len(letters)))
-            rows.append((label, *cells, letter, method))
-    headings = ("measured", "figure", "compared", "missed goal", "age", "machine", "method")
-    machines = " or ".join(f"{letter} ({machine})" for machine, letter in letters.items())
-    return _PAGE.format(machines=machines, figures=table(headings, rows))
+                return f"({MISSING})"
+            if placeholder[2] == "ratio":
+                return f"{_short(entry['ratio'])} ×"
+            return _short(entry["value"]) if placeholder[2] == "number" else _figure(entry)
+
+        return _PLACEHOLDER.sub(figure, text)
 
 
-def shown(benchmark: str, entries: Sequence[Entry]) -> Iterator[tuple[str, Entry | None]]:
-    """Yield the labelled entries of a benchmark, then its other misses under their own names."""
-    labelled = {
-        label: _strongest([entry for entry in entries if fnmatch(entry["measure"], f"{start}*")])
-        for start, label in LABELS.get(benchmark, {}).items()
-    }
-    yield from labelled.items()
-    for entry in entries:
-        if _is_missed(entry) and entry not in labelled.values():
-            yield entry["measure"], entry
+def page(bench: Path = BENCH) -> str:
+    """Return the page, with the results that are recorded in `bench`."""
+    contents, results = _contents(), _Results(bench)
+    letters: dict[str, str] = {}
+    headings = ("measured", "figure", "compared", "machine", "age", "method")
+    topics = []
+    for title, labels in contents["topics"].items():
+        rows = [(label, *_cells(measure, results, letters)) for measure, label in labels.items()]
+        topics.append(f"### {title}\n\n{table(headings, rows)}")
+    return _PAGE.format(
+        answers="\n".join(_answer(question, results) for question in contents["questions"]),
+        machines=" or ".join(f"{letter} ({machine})" for machine, letter in letters.items()),
+        topics="\n".join(topics),
+    )
+
+
+def with_figures(readme: str, bench: Path = BENCH) -> str:
+    """Return the README with the five answers as the table under its heading "Figures"."""
+    results = _Results(bench)
+    rows = [
+        [results.fill(question[key]) for key in ("title", "answer", "but")]
+        for question in _contents()["questions"]
+    ]
+    figures = table(("question", "answer", "but"), rows)
+    return re.sub(r"(?<=## Figures\n\n)(?:\|.*\n)*", lambda _: figures, readme)
+
+
+def _contents() -> dict[str, Any]:
+    return tomllib.loads((BENCH / "performance.toml").read_text())
+
+
+def _answer(question: Mapping[str, str], results: _Results) -> str:
+    """Return a question's section, which names the machine and age of every figure in it."""
+    ages: dict[tuple[str, str], list[int]] = {}
+    for measure, _ in _PLACEHOLDER.findall(" ".join(question.values())):
+        name, entry = results.find(measure)
+        if entry is not None:
+            ages.setdefault((name, entry["machine"]), []).append(results.age(entry))
+    origins = []
+    for (name, machine), each in ages.items():
+        span = " to ".join(map(str, sorted({min(each), max(each)})))
+        origins.append(f"The benchmark {_method(name)} ran on {machine} (age {span}).")
+    texts = {key: results.fill(text) for key, text in question.items()}
+    return _ANSWER.format(**texts, origins=" ".join(origins))
+
+
+def _cells(measure: str, results: _Results, letters: dict[str, str]) -> tuple[object, ...]:
+    """Return a row without its label. A new machine gets the next letter in `letters`."""
+    name, entry = results.find(measure)
+    if entry is None:
+        return MISSING, "", "", "", _method(name)
+    letter = letters.setdefault(entry["machine"], chr(ord("A") + len(letters)))
+    compared = _comparison(entry, results.entries[name])
+    return _figure(entry), compared, letter, results.age(entry), _method(name)
+
+
+def _method(benchmark: str) -> str:
+    return f"[{benchmark}](../bench/{benchmark}/README.md)"
 
 
 def _strongest(entries: Sequence[Entry]) -> Entry | None:
@@ -229,12 +186,7 @@ def _strongest(entries: Sequence[Entry]) -> Entry | None:
 
 
 def _figure(entry: Entry) -> str:
-    return f"{_short(entry['value'])} {_unit(entry)}".strip()
-
-
-def _unit(entry: Entry) -> str:
-    unit: str = entry["unit"]
-    return _UNIT_NAMES.get(unit, unit)
+    return f"{_short(entry['value'])} {_UNIT_NAMES.get(entry['unit'], entry['unit'])}".strip()
 
 
 def _comparison(entry: Entry, entries: Sequence[Entry]) -> str:
@@ -246,35 +198,7 @@ def _comparison(entry: Entry, entries: Sequence[Entry]) -> str:
     if entry["ratio"] is None:
         return against
     names = (name for glob, name in _BASELINES.items() if fnmatch(against, glob))
-    ratio = _short(entry["ratio"])
-    if _is_missed(entry) and ratio == _short(_bound(entry)):  # Rounding would hide the miss.
-        ratio = f"{entry['ratio']:.4g}"
-    return f"{ratio} × {next(names, against.partition(':')[0])}"
-
-
-def _missed_goal(entry: Entry) -> str:
-    if not _is_missed(entry):
-        return ""
-    sign, bound = "≥" if entry["goal"].startswith(">=") else "≤", _bound(entry)
-    unit = _unit(entry) if entry["ratio"] is None else "×"
-    is_noise = entry["unit"] in _SPEED_UNITS and abs(_judged(entry) - bound) <= TOLERANCE * bound
-    return f"**{sign} {_short(bound)} {unit}".strip() + ("** (noise)" if is_noise else "**")
-
-
-def _is_missed(entry: Entry) -> bool:
-    if not entry["goal"]:
-        return False
-    figure, bound = _judged(entry), _bound(entry)
-    return figure < bound if entry["goal"].startswith(">=") else figure > bound
-
-
-def _judged(entry: Entry) -> float:
-    """Return the figure to which the goal applies."""
-    return float(entry["value"] if entry["ratio"] is None else entry["ratio"])
-
-
-def _bound(entry: Entry) -> float:
-    return float(entry["goal"].split()[1])
+    return f"{_short(entry['ratio'])} × {next(names, against.partition(':')[0])}"
 
 
 def _short(value: float) -> str:
