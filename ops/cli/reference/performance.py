@@ -22,8 +22,6 @@ _PLACEHOLDER = re.compile(r"\{([^{}|]+?)(?: \| (number|ratio))?\}")
 _PAGE = """\
 # Performance
 
-<a id="missed-goals"></a>
-
 This page answers five questions, and then lists further figures by topic. Each benchmark's own page
 has its method, its goals and the goals that it misses. `make bench QUESTION=alerts` repeats one
 benchmark, and `saferoute reference` generates this page from the results.
