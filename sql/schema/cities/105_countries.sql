@@ -1,5 +1,5 @@
 -- Time zones are from zone.tab of the IANA time zone database (public domain). Each emergency number is checked against
--- libphonenumber by tests/integration/test_places.py. If a country has several numbers, this is the one for the police,
+-- libphonenumber by test_places.py. If a country has several numbers, this is the one for the police,
 -- according to Android's table of emergency numbers (ecc/input/eccdata.txt). Panama keeps 911, because libphonenumber
 -- does not confirm that table's 104. The test lists the few numbers that libphonenumber lacks. In both Congos, 118 is
 -- the fire brigade, so they have the number that other lists give for the police.

@@ -1,4 +1,4 @@
--- Turn-by-turn guidance: its phrases, and the types that the functions of sql/functions/guidance pass to each other.
+-- Turn-by-turn guidance: its phrases, and the types that its functions pass to each other.
 --
 -- Those functions loop over arrays instead of querying them, because starting a query costs as much as a hundred
 -- expressions. They return JSON as text, because jsonb would be taken apart and built again at every level of nesting.

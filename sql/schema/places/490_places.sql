@@ -139,7 +139,7 @@ create table if not exists core.search_synonyms (
     kinds text[] not null,
     is_filler boolean not null
 );
-comment on table core.search_synonyms is 'Abbreviations, words for kinds of place, and filler words. sql/schema/places/983_search_synonyms.sql replaces its rows.';
+comment on table core.search_synonyms is 'Abbreviations, words for kinds of place, and filler words. The file 983_search_synonyms.sql replaces its rows.';
 comment on column core.search_synonyms.spellings is 'The word''s abbreviations and full forms.';
 comment on column core.search_synonyms.kinds is 'The kinds of place that a search for the word finds, written as the kind tags in core.search_entries.words.';
 comment on column core.search_synonyms.is_filler is 'True for articles and prepositions. A name can match a query even if it lacks these words.';

@@ -1,5 +1,4 @@
--- The phone prefixes are copied from libphonenumber. tests/integration/test_plan_costs.py checks that they still match
--- that library.
+-- The phone prefixes are copied from libphonenumber. test_plan_costs.py checks that they still match that library.
 create table if not exists core.plan_countries (
     country text primary key check (country ~ '^[A-Z]{2}$'),
     prefix text not null check (prefix ~ '^[1-9][0-9]*$')
