@@ -1,6 +1,6 @@
 """`python -m ops.numbering`: regenerate the phone numbering plans in the SQL schema.
 
-It writes the rows of `sql/schema/messages/225_numbering_plans.sql` from the metadata of
+It writes the rows of `sql/schema/people/addresses/225_numbering_plans.sql` from the metadata of
 `phonenumbers`, the library that sign-up uses. Run it after updating that library.
 """
 
@@ -9,7 +9,7 @@ from phonenumbers import PhoneMetadata
 
 from common.system.paths import FILES
 
-FILE = FILES / "sql" / "schema" / "messages" / "225_numbering_plans.sql"
+FILE = FILES / "sql/schema/people/addresses/225_numbering_plans.sql"
 _BEGIN = "insert into core.numbering_plans (calling_code, numbers, trunk, trunk_becomes) values\n"
 _END = "\non conflict"
 

@@ -20,7 +20,7 @@ from worker.channels.sms_parts import parts_of
 
 WALKERS, CANCELLERS, ROUNDS = 100, 10, 3
 CANCEL_AT_S, NEW_SOS_AT_S, END_S = 100, 200, 235
-_DEFAULT_TIERS = REPOSITORY / "sql/schema/alerts/295_escalation_steps.sql"
+_DEFAULT_TIERS = REPOSITORY / "sql/schema/alarms/escalation/295_escalation_steps.sql"
 _CONTACTS = """
 insert into core.contacts
     (contact_id, user_id, name, from_name, channel, address, language, priority, state)

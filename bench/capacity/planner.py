@@ -7,7 +7,7 @@ from typing import Any
 from bench.capacity import forecast
 from common.system.paths import REPOSITORY
 
-SCHEMA = REPOSITORY / "sql" / "schema" / "planning"
+SCHEMA = REPOSITORY / "sql/schema/operations/planning"
 
 
 def feed(measured: dict[str, Any], schema: Path = SCHEMA) -> None:

@@ -9,7 +9,7 @@ from common.settings import Settings, settings
 from ops.shared import upkeep
 
 _INSTALLED = "http://127.0.0.1:18000"
-"""The URL that a new database starts with, from sql/schema/contacts/250_contacts.sql."""
+"""The URL that a new database starts with, from sql/schema/people/contacts/250_contacts.sql."""
 _WRITE = """
 update core.site set public_url = %(wanted)s
 where public_url <> %(wanted)s and (%(is_set)s or public_url = %(installed)s)

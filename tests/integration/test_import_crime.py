@@ -372,7 +372,7 @@ def test_a_dbas_edits_to_crime_categories_survive_reinstalling_the_defaults(
 ) -> None:
     db.execute("update core.crime_categories set severity = 9 where category = 'drugs'")
     db.execute("insert into core.crime_category_names values ('larceny', 'theft')")
-    db.execute((sources.SQL / "schema" / "crime/125_crime_categories.sql").read_bytes())
+    db.execute((sources.SQL / "schema/crime/categories/125_crime_categories.sql").read_bytes())
     severity = "select severity from core.crime_categories where category = 'drugs'"
     assert db.execute(severity).fetchone() == (9,)
     name = "select category from core.crime_category_names where published_name = 'larceny'"

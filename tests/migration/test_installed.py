@@ -121,11 +121,9 @@ def test_a_moved_file_is_run_again_only_if_it_changes(checkout: Checkout) -> Non
         assert checkout.migrate() == ["sql/schema/rates/950_views.sql"]
 
 
-def test_schema_files_have_unique_numbers_and_the_topics_of_the_functions() -> None:
+def test_schema_files_have_unique_numbers() -> None:
     paths = list(sources.SQL.glob("schema/**/*.sql"))
     assert len({path.name[:3] for path in paths}) == len(paths)
-    topics = {path.name for path in sources.SQL.glob("functions/*")} | {"partitions"}
-    assert {path.parent.name for path in paths if path.name >= "100"} <= topics
 
 
 def test_an_error_in_one_sql_file_rolls_back_the_other_changes(checkout: Checkout) -> None:

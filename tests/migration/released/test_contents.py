@@ -151,8 +151,10 @@ def test_customized_forecast_inputs_and_prices_are_kept(migrated: psycopg.Connec
     tokens, price = "name = 'ai_input_tokens'", "(provider, item) = ('hetzner', 'core_month')"
     migrated.execute(f"update core.plan_inputs set likely = 2000 where {tokens}")
     migrated.execute(f"update core.plan_prices set price = 9 where {price}")
-    for pattern in ("sql/schema/*/*_plan_[ip][nr]*.sql", "migrations/*_prices_of_forecasts.sql"):
-        for file in sorted(REPOSITORY.glob(pattern)):
+    for pattern in ("sql/schema/**/*_plan_[ip][nr]*.sql", "migrations/*_prices_of_forecasts.sql"):
+        found = sorted(REPOSITORY.glob(pattern))
+        assert found, pattern
+        for file in found:
             migrated.execute(file.read_bytes())
     kept = migrated.execute(
         f"select likely, price from core.plan_inputs, core.plan_prices where {tokens} and {price}"

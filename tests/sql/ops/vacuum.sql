@@ -1,4 +1,4 @@
--- The tables whose rows are rewritten all the time have their own vacuum settings (sql/schema/ops/993_vacuum.sql).
+-- The tables whose rows are rewritten all the time have their own vacuum settings (sql/schema/operations/database/993_vacuum.sql).
 select plan(3);
 create temporary view settings as
 select

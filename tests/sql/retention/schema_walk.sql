@@ -40,7 +40,7 @@ where
 create temporary view faults as
 select
     p.relation,
-    'has no retention. Add one row for it to sql/schema/retention/991_rules.sql. If it has a column user_id, that also exports and erases it.'
+    'has no retention. Add one row for it to sql/schema/privacy/retention/991_rules.sql. If it has a column user_id, that also exports and erases it.'
         as advice
 from personal as p
 where
