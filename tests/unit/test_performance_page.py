@@ -42,6 +42,12 @@ def test_an_answer_takes_its_figure_load_and_machines_from_the_results(tmp_path)
     assert "primary/README.md) ran on slow (age 0)" in answer
 
 
+def test_the_load_of_an_sos_comes_from_the_name_of_its_measure(tmp_path):
+    measure = "median of runs: call until its texts are at the provider, p99, at 7 SOS a second"
+    record(tmp_path, "alerts", Result(measure, 90, "ms"))
+    assert "**Load:** 7 SOS a second," in performance.page(tmp_path)
+
+
 def test_the_readme_gets_the_five_answers_and_keeps_its_other_tables(tmp_path):
     record(tmp_path, "routing", Result("2 km, /route/v1", 20, "ms", "Valhalla", 2.5))
     readme = performance.with_figures("|a|\n\n## Figures\n\n|stale|\n\n|b|\n", tmp_path)

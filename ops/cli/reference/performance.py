@@ -18,7 +18,7 @@ Entry = Mapping[str, Any]
 BENCH = REPOSITORY / "bench"
 MISSING = "not measured yet"
 _UNIT_NAMES = {"us": "µs", "1/s": "a second"}
-_PLACEHOLDER = re.compile(r"\{([^{}|]+?)(?: \| (number|ratio))?\}")
+_PLACEHOLDER = re.compile(r"\{([^{}|]+?)(?: \| (number|ratio|load))?\}")
 _PAGE = """\
 # Performance
 
@@ -99,6 +99,8 @@ class _Results:
             _, entry = self.find(placeholder[1])
             if entry is None:
                 return f"({MISSING})"
+            if placeholder[2] == "load":
+                return str(entry["measure"]).partition(", at ")[2] or f"({MISSING})"
             if placeholder[2] == "ratio":
                 return f"{_short(entry['ratio'])} ×"
             return _short(entry["value"]) if placeholder[2] == "number" else _figure(entry)
