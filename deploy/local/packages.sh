@@ -78,6 +78,7 @@ wanted() {
     [ "$1" != test ] || lacks_chromium || echo chromium chromium-headless-shell # for the browser tests
     [ "$1" != test ] || echo prometheus qemu-user # promtool; emulation of old processors
     [ "$1" != test ] || echo gdal-bin # ogr2ogr, with which analysts export views
+    [ "$1" != test ] || echo graphviz # draws the tables for `saferoute reference`
     [ "$1" != test ] || echo git # for the tests of migrations and of the wheel
     # npm builds the TypeScript client. A Node.js that is not Debian's already includes it.
     [ "$1" != test ] || command -v npm >/dev/null || echo npm

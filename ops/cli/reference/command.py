@@ -9,7 +9,7 @@ import typer
 
 from common.settings import settings
 from common.system.paths import REPOSITORY
-from ops.cli.reference import commands, database, environment, performance
+from ops.cli.reference import commands, database, domain_pages, environment, performance
 
 MANUAL = REPOSITORY / "docs"
 
@@ -28,6 +28,7 @@ def pages(connection: psycopg.Connection, command: Any) -> Iterator[tuple[Path, 
     """Yield the path and the current text of every generated page."""
     for name, page in database.PAGES.items():
         yield MANUAL / "reference" / f"{name}.md", page(connection)
+    yield from domain_pages.pages(connection, MANUAL)
     yield MANUAL / "reference" / "commands.md", commands.page(command)
     yield MANUAL / "reference" / "environment.md", environment.page()
     yield MANUAL / "performance.md", performance.page()

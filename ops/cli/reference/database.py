@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import psycopg
 
-from ops.cli.reference import life_cycles, retention
+from ops.cli.reference import catalogue, life_cycles, retention
 from ops.cli.reference.markdown import table
 from ops.database.analysts import dictionary
 
@@ -167,14 +167,44 @@ _CLASSES = "select class, description from core.endpoint_classes order by class"
 _TABLES = """\
 # Tables, views and roles
 
-`saferoute reference` generates this page from the comments in the database. In
-[psql](../how-to/connect-with-psql.md), `\\d+ core.alerts` explains every column. Analysts have
-[their own views](analytics.md), with the [categories of crimes](analytics.md#values).
-"""
-_RELATIONS = """
-select c.relname::text, obj_description(c.oid, 'pg_class')
-from pg_class as c
-where c.relnamespace = %s::regnamespace and c.relkind = any(%s) and not c.relispartition
+`saferoute reference` generates this page from the comments in the database.
+
+## Tables
+
+The tables are in schema `core`. Each domain's page has a picture of its main tables, and the
+columns of all of them.
+
+{domains}
+### Read a picture
+
+- A yellow box is a table with its primary key, which is underlined, and its linking columns.
+- A grey box is a table that the picture only refers to. Its domain stands below its name.
+- A solid black arrow is a foreign key.
+- A dashed blue arrow is a link without a foreign key, so the row at its head may be missing.
+  The lists of columns say "refers to" for such a link.
+- A column that only repeats a link of the row's parent, as `user_id` often does, has no arrow.
+
+## Public and internal schemas
+
+You can build on a public schema, because releases only add to it. An internal one may change in any
+release, with [a few exceptions](../how-to/add-your-own-sql.md#stable-interfaces).
+
+{schemas}
+## Views for operators
+
+In [psql](../how-to/connect-with-psql.md), `\\d+ ops.open_alerts` lists a view's columns. Analysts
+have [their own views](analytics.md), with the [categories of crimes](analytics.md#values).
+
+{views}"""
+_SCHEMAS = {
+    **dict.fromkeys(("api", "analytics", "tiles"), "public"),
+    "ops": "only its views are public",
+    **dict.fromkeys(("core", "auth", "live", "tasks", "routing"), "internal"),
+}
+_SCHEMA_COMMENTS = "select nspname::text, obj_description(oid, 'pg_namespace') from pg_namespace"
+_VIEWS = """
+select relname::text, obj_description(oid, 'pg_class') from pg_class
+where relnamespace = 'ops'::regnamespace and relkind = 'v'
 order by 1
 """
 
@@ -227,15 +257,16 @@ def endpoints(connection: psycopg.Connection) -> str:
 
 
 def tables(connection: psycopg.Connection) -> str:
-    """Return tables.md, which lists the tables, the operators' views and the roles."""
-    text = _TABLES
-    for schema, kinds, title, kind in (
-        ("ops", "{v}", "Views for operators", "view"),
-        ("core", "{r,p}", "Tables", "table"),
-    ):
-        found = connection.execute(_RELATIONS, [schema, kinds]).fetchall()
-        rows = ((f"`{schema}.{name}`", first_sentence(comment)) for name, comment in found)
-        text += f"\n## {title}\n\n{table((kind, 'contents'), rows)}"
+    """Return tables.md, which lists the domains, schemas, operators' views and roles."""
+    comments: dict[str, str] = dict(connection.execute(_SCHEMA_COMMENTS).fetchall())
+    domains = ((f"[{d.name}](tables/{d.name}.md)", d.summary) for d in catalogue.DOMAINS)
+    schemas = ((f"`{name}`", use, first_sentence(comments[name])) for name, use in _SCHEMAS.items())
+    views = ((f"`ops.{name}`", first_sentence(about)) for name, about in connection.execute(_VIEWS))
+    text = _TABLES.format(
+        domains=table(("domain", "contents"), domains),
+        schemas=table(("schema", "interface", "contents"), schemas),
+        views=table(("view", "contents"), views),
+    )
     return text + _roles(connection)
 
 
