@@ -4,6 +4,8 @@ PYTHON ?= /usr/bin/python3
 VENV := .venv
 BIN := $(VENV)/bin
 BENCH := .venv-bench
+DOCS := .venv-docs
+SITE := build/manual/sources.sha256
 # A test run starts hundreds of Python processes, so let them cache their bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 INSTALL := pip install --quiet --disable-pip-version-check
@@ -11,7 +13,7 @@ INSTALL := pip install --quiet --disable-pip-version-check
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration clients lock units
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration clients docs lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -19,6 +21,7 @@ help: ## list the targets
 up: ## install and start the platform, load a city and request a route (OSM=file CRIME=file CITY=name; PUBLIC=https://domain OPTIONS=...)
 	@deploy/local/packages.sh $(if $(SERVER),server,run)
 	@$(MAKE) -s $(PRODUCT)
+	@$(if $(SERVER),,$(MAKE) -s $(SITE) || echo "saferoute: /manual/ has no search until 'make docs' succeeds.")
 	@$(BIN)/saferoute stack up $(if $(OSM),--osm "$(OSM)") $(if $(CRIME),--crime "$(CRIME)") $(if $(CITY),--city "$(CITY)") \
 		$(if $(PUBLIC),--public "$(PUBLIC)") $(OPTIONS)
 
@@ -96,6 +99,21 @@ clients: venv ## regenerate the clients' types from OpenAPI, and the console's c
 	$(BIN)/python clients/python/generate.py
 	npm ci --no-audit --no-fund --loglevel error
 	npm run --silent bundle -- --outfile=web/console/client.js
+
+docs: $(DOCS)/.installed ## build the manual's site into build/manual, which the platform serves at /manual/
+	@$(DOCS)/bin/python -m web.manual.build
+
+# `make up` and the tests build the site only if a page has changed.
+$(SITE): $(DOCS)/.installed common/manual.py $(shell find docs/*) \
+		$(wildcard *.md */README.md bench/*/README.md bench/*/*.png web/manual/*.* web/manual/theme/*)
+	@$(MAKE) -s docs
+
+$(DOCS)/.installed: requirements/docs.lock
+	@deploy/local/packages.sh python
+	@echo "saferoute: installing the site generator into $(DOCS)"
+	@$(PYTHON) -m venv $(DOCS)
+	@$(DOCS)/bin/$(INSTALL) -r $<
+	@touch $@
 
 check: ## run the linters, unit tests and SQL tests (about two minutes)
 	@deploy/local/packages.sh test

@@ -82,7 +82,7 @@ class Application:
             outside_routes.route(),
             Osrm(backend.catalogue, backend.admission, backend.dispatcher).route(),
             redis_nodes(backend.admission, backend.redis),
-            *manual(),
+            manual(),
         ]
         self._rpc = backend.rpc
         self._track = trackers.Track(backend)

@@ -15,5 +15,6 @@ lock pyproject.toml -o requirements/runtime.lock
 lock -c requirements/runtime.lock --excludes deploy/not-for-serving.txt pyproject.toml -o requirements/serving.lock
 lock -c requirements/runtime.lock --extra dev pyproject.toml -o requirements/dev.lock
 lock -c requirements/runtime.lock --extra bench pyproject.toml -o requirements/bench.lock
+lock -c requirements/runtime.lock --group docs -o requirements/docs.lock
 lock --group generator -o requirements/generator.lock
 lock --group ha -o requirements/ha.lock

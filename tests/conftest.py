@@ -62,6 +62,8 @@ LONG = (
     *("dba/test_peculiar_database.py", "sql/test_pgtap.py"),
 )
 """The xdist groups that take longest."""
+SHARING = ("contract", "ha", "install", "life_cycle", "manual", "profile")
+"""The folders whose files share servers."""
 MEMORY = Path("/dev/shm")
 MEMORY_NEEDED = 8 * 2**30
 
@@ -98,7 +100,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if item.get_closest_marker("xdist_group") is None:
             path = item.path.relative_to(TESTS)
-            shares = path.parts[0] in ("contract", "ha", "install", "life_cycle", "profile")
+            shares = path.parts[0] in SHARING
             item.add_marker(pytest.mark.xdist_group(str(path.parent if shares else path)))
 
     def rank(item: pytest.Item) -> int:

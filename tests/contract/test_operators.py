@@ -89,18 +89,19 @@ def test_an_incident_is_moderated(app: httpx.Client, database: psycopg.Connectio
 
 
 def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Client) -> None:
-    # The manual's pages link to each other with the .md suffix.
+    # Earlier releases linked to the pages with the .md suffix.
     shown = client.get("/manual/how-to/look-after-replicas.md")
     assert shown.status_code == 200
     assert "default-src 'none'" in shown.headers["content-security-policy"]
     assert "Moderate" in client.get("/manual/reference/incidents", follow_redirects=True).text
-    assert 'href="architecture.md"' in client.get("/manual/").text
+    assert 'href="architecture.html"' in client.get("/manual/").text
     assert client.get("/manual/architecture.md").status_code == 200
     for path in (
         "..%2fREADME",
         "how-to/nothing",
         "how-to/..%2fREADME",
         "sql/schema",
+        "repository/.local/saferoute.env",
         "reference/%2e%2e",
     ):
         assert_error(client.get(f"/manual/{path}"), 404, "PGRST125")

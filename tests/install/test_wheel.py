@@ -29,7 +29,7 @@ PACKAGES = ("api/*", "common/*", "ops/*", "routing/*", "worker/*")
 CLIENT = "clients/python/saferoute_client/*"
 DATA = (
     *("sql/*.sql", "migrations/*.sql", "languages/*", "web/*"),
-    *("deploy/*", "docs/*.md", "requirements/*.lock"),
+    *("deploy/*", "docs/*", "requirements/*.lock"),
 )
 LEFTOVERS = (
     "node_modules/left/over.py",
@@ -139,5 +139,6 @@ def test_the_installed_wheel_plans_a_walk(wheel: Path, provider: Provider, tmp_p
                 607, 0.05
             )
             assert httpx.get(f"{url}/walk").is_success
+            assert "Run the platform" in httpx.get(f"{url}/manual/").text
         finally:
             api.kill()

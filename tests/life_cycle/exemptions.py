@@ -49,10 +49,10 @@ _REASONS = {
     """,
     "It creates another account, which has no access to the walker's.": "POST /auth/sign-up",
     "It is a file or page that is the same for every walker.": """
-        GET /, GET /.well-known/jwks.json, GET /manual/{folder}/{name}, GET /service-worker.js,
+        GET /, GET /.well-known/jwks.json, GET /manual/{name:path}, GET /service-worker.js,
         GET /web/{version}/{name:path}, GET /docs, GET /docs.css, GET /docs.js, GET /alert,
         GET /check-in, GET /contact, GET /contacts, GET /operate, GET /report, GET /settings,
-        GET /safety, GET /walk, GET /watch, GET /manual/, GET /manual/{name}, GET /operate/redis
+        GET /safety, GET /walk, GET /watch, GET /operate/redis
     """,
 }
 EXEMPT = {name.strip(): why for why, names in _REASONS.items() for name in names.split(",")}

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 from functools import cache
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -35,30 +34,6 @@ def in_code(text: str) -> Iterator[str]:
     """Yield the lines of all code blocks and inline code spans."""
     for match in CODE.finditer(text):
         yield from (match[3] or match[2]).splitlines()
-
-
-@cache
-def headings(page: Path) -> set[str]:
-    """Return the anchors that GitHub generates for the page's headings."""
-    found: set[str] = set()
-    for heading in re.findall(r"^#+ (.*)$", FENCED.sub("", page.read_text()), re.M):
-        plain = re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", heading).lower().strip()
-        anchor = re.sub(r"[^\w\- ]", "", plain).replace(" ", "-")
-        found.add(anchor if anchor not in found else f"{anchor}-1")
-    return found
-
-
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(REPOSITORY)))
-def test_no_link_is_broken(page: Path) -> None:
-    broken = []
-    for target in LINK.findall(FENCED.sub("", page.read_text())):
-        if re.match(r"[a-z]+:", target):
-            continue
-        path, _, anchor = target.partition("#")
-        file = (page.parent / path).resolve() if path else page
-        if not file.exists() or (anchor and anchor not in headings(file)):
-            broken.append(target)
-    assert not broken
 
 
 def test_every_column_of_a_table_has_a_heading() -> None:

@@ -29,7 +29,7 @@ TYPES = {
     ".svg": "image/svg+xml",
     ".webmanifest": "application/manifest+json",
 }
-_NOT_SERVED = {"node_modules", "playground"}
+_NOT_SERVED = {"manual", "node_modules", "playground"}
 CACHE_FOREVER = "public, max-age=31536000, immutable"
 
 

@@ -1,86 +1,101 @@
-"""`/manual/`: serves the pages of `docs` as HTML, for operators on call.
+"""`/manual/`: serves the site that `make docs` has built, or else the same pages in plain HTML.
 
-Relative links between the pages keep working.
+A serving host has no site generator, and its operators still need the manual when they are on call.
 """
 
-import functools
-import itertools
+import gzip
 import re
 from base64 import b64encode
+from functools import lru_cache
 from hashlib import sha256
 from html import escape
+from pathlib import Path
 
-from markdown_it import MarkdownIt
 from starlette.requests import Request
-from starlette.responses import HTMLResponse, RedirectResponse, Response
+from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
+from api.endpoints.pages.files import TYPES
 from api.shared.errors import no_such_path
+from common import manual as pages
 from common.system.paths import FILES
 
-FOLDERS = ("tutorials", "how-to", "reference", "explanations")
-_MERGED = {
-    "explanations/failover": "explanations/faults",
-    "how-to/change-your-settings": "how-to/use-the-console",
-    "how-to/give-integrators-a-key": "how-to/sign-people-in",
-    "how-to/manage-cities": "how-to/add-a-city",
-    "reference/console": "how-to/use-the-console",
-    "reference/database-providers": "how-to/use-your-own-database",
-    "reference/incidents": "how-to/moderate-reports",
-    "reference/inputs": "reference/http",
-    "reference/own-account": "reference/auth",
-    "reference/walk-wishes": "reference/routes",
-}
-"""Addresses that earlier releases served, and the pages that now have their content."""
-_NAME = re.compile("README|[a-z0-9-]+")
+_HTML = "text/html; charset=utf-8"
+_TYPES = TYPES | {".html": _HTML, ".md": _HTML, ".json": "application/json", ".webp": "image/webp"}
 _STYLE = (
-    "body{max-width:50em;margin:0 auto;padding:1em;font:106%/1.5 sans-serif;overflow-wrap:anywhere}"
+    "body{max-width:50em;margin:0 auto;padding:1em;font:106%/1.5 sans-serif;"
+    "overflow-wrap:break-word}img{max-width:100%}"
     "pre{overflow-x:auto}pre,code{background:#8882}table{display:block;overflow-x:auto}"
     "th,td{padding:.2em .8em .2em 0;text-align:left;vertical-align:top}"
     ":root{color-scheme:light dark}"
 )
-_HEADERS = {
-    "content-security-policy": "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; "
-    f"style-src 'sha256-{b64encode(sha256(_STYLE.encode()).digest()).decode()}'",
-    "referrer-policy": "no-referrer",
-    "x-content-type-options": "nosniff",
-    "cache-control": "no-cache",
-}
+_POLICY = (
+    "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; connect-src 'self'; "
+    "img-src 'self' data:; style-src 'self' 'unsafe-inline'; "
+    "script-src 'self' 'wasm-unsafe-eval'"  # The search is written in WebAssembly.
+)
 
 
-def manual() -> list[Route]:
-    """Return the routes of the manual's index and of its pages."""
-    return [Route(f"/manual/{path}", _answer) for path in ("", "{name}", "{folder}/{name}")]
+def manual(site: Path = pages.SITE) -> Route:
+    """Return the route of the manual. A page answers with `.html`, `.md` or no ending."""
+
+    # Starlette runs a plain function in a thread, so reading and compressing block no other call.
+    def answer(request: Request) -> Response:
+        name = request.path_params["name"] or "README"
+        if page := pages.moved()["pages"].get(name.removesuffix(".md")):
+            return RedirectResponse(f"../{page}", 301)
+        try:
+            built_at = (site / pages.STAMP).stat().st_mtime
+        except OSError:
+            built_at = None
+        files = _files(site, built_at)
+        file = files.get(pages.as_html(name)) or files.get(pages.as_html(f"{name}.md"))
+        if file is None:
+            raise no_such_path()
+        is_compressed = "gzip" in request.headers.get("accept-encoding", "")
+        content, headers = _load(file, built_at, is_compressed)
+        if request.headers.get("if-none-match") == headers["etag"]:
+            return Response(None, 304, headers)
+        return Response(content, 200, headers, _TYPES.get(file.suffix, "application/octet-stream"))
+
+    return Route("/manual/{name:path}", answer)
 
 
-async def _answer(request: Request) -> Response:
-    folder = request.path_params.get("folder", "")
-    name = request.path_params.get("name", "README").removesuffix(".md")
-    if folder not in ("", *FOLDERS) or not _NAME.fullmatch(name):
-        raise no_such_path()
-    if page := _MERGED.get(f"{folder}/{name}"):
-        return RedirectResponse(f"../{page}", 301)
-    return HTMLResponse(_page(folder, name), headers=_HEADERS)
+@lru_cache(maxsize=1)
+def _files(site: Path, built_at: float | None) -> dict[str, Path]:
+    """Return the file for each address. A site that was built before an upgrade is ignored."""
+    if built_at is not None and (site / pages.STAMP).read_text() == pages.digest():
+        return {str(file.relative_to(site)): file for file in site.rglob("*") if file.is_file()}
+    return {pages.address(source): FILES / source for source in pages.sources()}
 
 
-@functools.cache
-def _page(folder: str, name: str) -> str:
-    try:
-        text = (FILES / "docs" / folder / f"{name}.md").read_text()
-    except FileNotFoundError:
-        raise no_such_path() from None
-    markdown = MarkdownIt("commonmark", {"html": False}).enable("table")
-    tokens = markdown.parse(text)
-    titles = []
-    for token, inline in itertools.pairwise(tokens):
-        # Generate the same anchors as GitHub, so that links to headings work.
-        if token.type == "heading_open":
-            titles.append(inline.content)
-            words = re.sub(r"[^\w\- ]", "", inline.content.lower())
-            token.attrSet("id", words.replace(" ", "-"))
-    body = markdown.renderer.render(tokens, markdown.options, {})
+@lru_cache(maxsize=1024)
+def _load(file: Path, _built_at: float | None, is_compressed: bool) -> tuple[bytes, dict[str, str]]:
+    """Return the body and the headers of a file's response."""
+    content = _plain_page(file).encode() if file.suffix == ".md" else file.read_bytes()
+    scripts = re.findall(b"<script>(.*?)</script>", content, re.S) if file.suffix == ".html" else []
+    hashes = "".join(f" 'sha256-{b64encode(sha256(each).digest()).decode()}'" for each in scripts)
+    headers = {
+        "content-security-policy": _POLICY + hashes,
+        "referrer-policy": "no-referrer",
+        "x-content-type-options": "nosniff",
+        "cache-control": "no-cache",
+        "etag": f'W/"{sha256(content).hexdigest()[:16]}"',
+        "vary": "accept-encoding",
+    }
+    if is_compressed:
+        return gzip.compress(content, 6), headers | {"content-encoding": "gzip"}
+    return content, headers
+
+
+def _plain_page(file: Path) -> str:
+    page, present = file.relative_to(FILES).as_posix(), pages.sources()
+    tokens = pages.parse(page)
+    pages.relink(page, tokens, lambda path, _: pages.address(path) if path in present else None)
+    front = "../" * pages.address(page).count("/") or "./"
     return (
         '<!doctype html><html lang="en"><meta charset="utf-8">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'
-        f"<title>{escape(titles[0] if titles else name)}</title><style>{_STYLE}</style>{body}"
+        f"<title>{escape(pages.title(tokens))}</title><style>{_STYLE}</style>"
+        f'<nav><a href="{front}">All pages</a></nav><main>{pages.render(tokens)}</main>'
     )

@@ -1,0 +1,97 @@
+"""Every link of the manual leads somewhere, and so does every address that a release has served."""
+
+import re
+import shutil
+import subprocess
+from functools import cache
+from pathlib import Path
+from urllib.parse import urljoin
+
+import httpx
+import pytest
+
+from common import manual
+from common.system.paths import REPOSITORY
+from tests.migration.releases import RELEASES, code_of
+
+WITH_MANUAL = list(RELEASES)[1:]
+WITH_KEPT_ANCHORS = list(RELEASES)[3:]
+"""The pages of earlier releases were rewritten, so a former anchor opens the top of its page."""
+
+
+@pytest.fixture(params=["site", "plain"])
+def client(request: pytest.FixtureRequest) -> httpx.Client:
+    return request.getfixturevalue(request.param)
+
+
+@cache
+def html(client: httpx.Client, address: str) -> str:
+    answer = client.get(address)
+    assert answer.status_code == 200, address
+    return answer.text if "text/html" in answer.headers["content-type"] else ""
+
+
+def test_all_links_from_the_front_page_onwards_lead_somewhere(client: httpx.Client) -> None:
+    front = str(client.base_url)
+    pages = [front]
+    for page in pages:
+        for kind, target in re.findall(r'<(\w+)[^<>]* (?:href|src)="([^"]*)"', html(client, page)):
+            if re.match("[a-z]+:", target):
+                assert kind == "a", f"{page} loads {target}"
+                continue
+            address, _, anchor = urljoin(page, target).partition("#")
+            assert not anchor or f'id="{anchor}"' in html(client, address), f"{page}: {target}"
+            if address not in pages:
+                pages.append(address)
+    expected = [name for name in manual.sources() if re.fullmatch(r"docs/.*/.*\.md", name)]
+    assert {front + manual.address(name) for name in (*expected, "CHANGELOG.md")} <= set(pages)
+
+
+@pytest.mark.outside
+@pytest.mark.parametrize("release", WITH_MANUAL)
+@pytest.mark.parametrize("kind", ["site", "plain"])
+def test_released_addresses_keep_working(
+    kind: str, release: str, request: pytest.FixtureRequest
+) -> None:
+    docs, lost = code_of(release) / "docs", []  # A shallow clone skips here, before the build.
+    client = request.getfixturevalue(kind)
+    assert (docs / "how-to").exists()
+    for file in sorted(docs.rglob("*.md")):
+        name = str(file.relative_to(docs).with_suffix(""))
+        assert "<h1" in html(client, name)
+        assert html(client, f"{name}.md") == html(client, name)
+        prose = re.sub(r"(?ms)^ *```.*?^ *```", "", file.read_text())
+        for heading in re.findall(r"(?m)^##+ (.*)", prose) if release in WITH_KEPT_ANCHORS else ():
+            anchor = re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
+            if f'id="{anchor}"' not in html(client, name):
+                lost.append(f"{name}#{anchor}")
+    assert not lost, f"add these to docs/moved.toml: {lost}"
+
+
+def test_a_linked_source_file_is_shown_or_named(site: httpx.Client, plain: httpx.Client) -> None:
+    assert "pytest_sessionfinish" in html(site, "repository/tests/tiers.py.html")
+    assert "tests/tiers.py</code> in the repository" in html(plain, "repository/CONTRIBUTING")
+
+
+def test_an_unchanged_page_is_not_sent_again(client: httpx.Client) -> None:
+    tag = {"if-none-match": client.get("").headers["etag"]}
+    assert client.get("", headers=tag).status_code == 304
+    assert client.get("architecture", headers=tag).status_code == 200
+
+
+@pytest.mark.usefixtures("site")
+def test_a_broken_link_fails_the_build(tmp_path: Path) -> None:
+    for folder in ("common", "web/manual"):
+        shutil.copytree(REPOSITORY / folder, tmp_path / folder)
+    (tmp_path / "pyproject.toml").touch()
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "docs/moved.toml").write_text("[anchors]")
+    (tmp_path / "docs/README.md").write_text(
+        '# Top\n[fine](#top) [a](gone.md) [b](#gone) <img src="gone.png"> [c](../..)'
+    )
+    build = [REPOSITORY / ".venv-docs/bin/python", "-m", "web.manual.build"]
+    done = subprocess.run(build, cwd=tmp_path, capture_output=True, text=True)
+    assert done.returncode == 1
+    broken = ["docs/gone.md", "docs/README.md#gone", "docs/gone.png", ".."]
+    assert re.findall(r"links to (\S+),", done.stderr) == broken
+    assert not (tmp_path / "build/manual").exists()

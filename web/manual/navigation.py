@@ -1,0 +1,59 @@
+"""Derive the site's navigation from the front page, so that the pages are listed only once."""
+
+import posixpath
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from markdown_it.tree import SyntaxTreeNode
+
+from common import manual
+
+
+class Entry(NamedTuple):
+    """A link of the front page, below a reader's heading, and in a topic's row if it has one."""
+
+    reader: str
+    topic: str
+    page: str
+    anchor: str
+    words: str
+
+
+def entries() -> Iterator[Entry]:
+    """Yield the front page's links to pages, in their order."""
+    reader = topic = ""
+    for node in SyntaxTreeNode(manual.parse(manual.FRONT_PAGE)).walk():
+        if node.type == "heading":
+            reader, topic = _words(node) if node.tag == "h2" else "Start", ""
+        elif node.type == "tr":
+            topic = _words(node.children[0])
+        elif node.type == "link":
+            name, _, anchor = str(node.attrs["href"]).partition("#")
+            if name.endswith(".md"):
+                yield Entry(reader, topic, posixpath.normpath(f"docs/{name}"), anchor, _words(node))
+
+
+def navigation() -> list[Any]:
+    """Return Zensical's `nav`: a tab for each reader, with a section for each topic."""
+    tabs: list[Any] = [{"Start": [staged_name(manual.address(manual.FRONT_PAGE))]}]
+    listed = set()
+    for entry in entries():
+        if entry.anchor or entry.page in listed:
+            continue
+        listed.add(entry.page)
+        level = tabs
+        for name in filter(None, (entry.reader, entry.topic[:1].upper() + entry.topic[1:])):
+            if not level or name not in level[-1]:
+                level.append({name: []})
+            level = level[-1][name]
+        level.append(staged_name(manual.address(entry.page)))
+    return tabs
+
+
+def staged_name(address: str) -> str:
+    """Return the name of the Markdown file from which Zensical makes the page at an address."""
+    return address.removesuffix(".html") + ".md"
+
+
+def _words(node: SyntaxTreeNode) -> str:
+    return manual.text_of([each.token for each in node.walk() if each.token])
