@@ -1,4 +1,4 @@
-create or replace function core.publish_positions(p_points core.journey_points[]) returns void
+create or replace function core.publish_positions(p_points core.uploaded_point[]) returns void
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 -- Force a generic plan. For a short array a custom plan looks cheaper, so PostgreSQL would otherwise plan the query
@@ -16,7 +16,7 @@ begin
         on conflict (journey_id) do update set
             recorded_at = excluded.recorded_at, geom = excluded.geom, speed_mps = excluded.speed_mps, accuracy_m = excluded.accuracy_m
         where excluded.recorded_at > l.recorded_at
-        returning l.*
+        returning l.journey_id, l.recorded_at, l.geom, l.speed_mps, l.accuracy_m
     )
 
     -- Build the JSON by concatenation, because json_build_object takes three times as long. This is safe because no
@@ -37,6 +37,6 @@ begin
 end
 $$;
 
-comment on function core.publish_positions(core.journey_points[]) is
+comment on function core.publish_positions(core.uploaded_point[]) is
 'Stores these points as the live positions of their walks and publishes them. A point is skipped unless it is newer than the walk''s current live position. Pass at most one point for each walk, ordered by journey_id so that two callers cannot deadlock.';
-grant execute on function core.publish_positions(core.journey_points[]) to saferoute_api, saferoute_ingest;
+grant execute on function core.publish_positions(core.uploaded_point[]) to saferoute_api, saferoute_ingest;

@@ -9,6 +9,7 @@ declare
     v_near box;
     v_since timestamptz := lower(core.accepted_times(p_now));
     v_until timestamptz := least(upper(core.accepted_times(p_now)), v_journey.ended_at + interval '1 microsecond');
+    v_is_ahead boolean := v_journey.clock_ahead_by is not null;
     v_ahead_by interval;
     v_ahead_at timestamptz;
     v_points integer;
@@ -19,6 +20,7 @@ declare
     v_found_times tstzmultirange;
     v_accepted bigint;
     v_newest core.journey_points [];
+    v_live core.journey_points;
     v_quarantined json := '[]';
 begin
     -- Commit without waiting for a standby, because positions do not need that guarantee. A SET clause on the function
@@ -32,20 +34,25 @@ begin
     -- Nearly every batch is stored on the first attempt. After an error, retry without the points that caused it.
     loop
         begin
+            if v_is_ahead and v_ahead_by is null then
+                select c.points, c.ahead_by, c.ahead_at into v_readable, v_ahead_by, v_ahead_at
+                from core.correct_clock(v_journey, v_readable, p_now) as c;
+                v_storable := coalesce(core.points_within(v_readable, v_times), v_readable);
+            end if;
             select s.accepted, s.newest into v_accepted, v_newest
             from core.store_points(p_user_id, p_journey_id, v_storable, v_since, v_until, v_near) as s;
             -- If the phone's clock turns out to be fast, raise an error to roll back the insert, and retry with
             -- corrected times. Checking before the insert would parse every batch twice.
-            if v_ahead_by is null and (
-                v_newest[cardinality(v_newest)].recorded_at > p_now + core.clock_tolerance() or v_journey.clock_ahead_by is not null
-            ) then
+            if not v_is_ahead and v_newest[cardinality(v_newest)].recorded_at > p_now + core.clock_tolerance() then
                 raise exception 'The positions have times in the future. Retrying with a correction for the clock of the phone.';
             end if;
             exit;
         exception when raise_exception then
-            select c.points, c.ahead_by, c.ahead_at into v_readable, v_ahead_by, v_ahead_at
-            from core.correct_clock(v_journey, v_readable, p_now) as c;
-            v_storable := coalesce(core.points_within(v_readable, v_times), v_readable);
+            -- A DBA's trigger may raise this error too, and would do so on every retry.
+            if v_is_ahead then
+                raise;
+            end if;
+            v_is_ahead := true;
         when data_exception or check_violation then
             -- A row without a partition raises a check violation, so retry with only the points that have a partition.
             -- Any other check violation recurs on the retry and is raised then.
@@ -67,7 +74,11 @@ begin
     end if;
     perform core.add_alert_positions(p_user_id, v_readable);
     if cardinality(v_newest) > 0 then
-        perform core.publish_positions(array[core.live_point(v_newest)]);
+        v_live := core.live_point(v_newest);
+        perform core.publish_positions(array[(
+            1, v_live.journey_id, v_live.user_id, v_live.recorded_at, v_live.cell, v_live.geom, v_live.speed_mps,
+            v_live.accuracy_m, v_live.battery_pct
+        )::core.uploaded_point]);
     end if;
     if v_accepted < v_points then
         v_quarantined := core.quarantine_points(

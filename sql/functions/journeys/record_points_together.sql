@@ -1,16 +1,20 @@
 create or replace function core.record_points_together(p_user_ids uuid[], p_calls json) returns text[]
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
+-- For a small group a custom plan looks cheaper, so PostgreSQL would otherwise plan the queries on every call.
+set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     v_user_ids uuid [];
     v_calls json := p_calls;
     v_is_read boolean := false;
-    v_times tstzmultirange;
+    v_times tstzmultirange := multirange(tstzrange(lower(core.accepted_times(now())), now() + core.clock_tolerance(), '[]'));
     v_found_times tstzmultirange;
+    v_may_repeat boolean := false;
     v_answers text [];
-    v_widened json;
-    v_newest core.journey_points [];
+    v_points core.uploaded_point [];
+    v_widening core.uploaded_point [];
+    v_newest core.uploaded_point [];
 begin
     if not has_function_privilege('authenticated', 'api.record_points(uuid, json)', 'execute') then
         return array_fill(null::text, array[cardinality(p_user_ids)]);
@@ -30,13 +34,23 @@ begin
     -- Nearly every group is stored on the first attempt. After an error, retry without the calls that caused it.
     loop
         begin
-            select s.answers, s.widened, s.newest into v_answers, v_widened, v_newest
-            from core.store_calls(v_user_ids, v_calls, v_times) as s;
+            select
+                array_agg(c.point), array_agg(c.point) filter (where c.widens_journey),
+                array_agg(c.point) filter (where c.is_live), v_may_repeat or bool_or(c.is_late)
+            into v_points, v_widening, v_newest, v_may_repeat
+            from core.judge_calls(v_user_ids, v_calls, v_times) as c;
+            v_answers := core.store_calls(cardinality(p_user_ids), v_points, v_may_repeat);
             exit;
         exception
+            -- A point was sent again that is newer than the live position, for example because it is inaccurate.
+            when unique_violation then
+                if v_may_repeat then
+                    raise;
+                end if;
+                v_may_repeat := true;
             -- A point has no partition, so retry with the time ranges of the existing partitions.
             when check_violation then
-                v_found_times := core.period_times('core.journey_points');
+                v_found_times := v_times * core.period_times('core.journey_points');
                 if v_times = v_found_times then
                     raise;
                 end if;
@@ -50,9 +64,11 @@ begin
         end;
     end loop;
     -- Update the journeys in id order, or two concurrent runs of this function could deadlock.
-    if v_widened is not null then
-        perform core.widen_journey(w.journey_id, w.since, w.until, w.cells)
-        from json_to_recordset(v_widened) as w (journey_id uuid, since timestamptz, until timestamptz, cells text []);
+    if v_widening is not null then
+        perform core.widen_journey(p.journey_id, min(p.recorded_at), max(p.recorded_at), array_agg(distinct p.cell))
+        from unnest(v_widening) as p
+        group by p.journey_id
+        order by p.journey_id;
     end if;
     perform core.publish_positions(v_newest);
     return v_answers;
@@ -60,6 +76,6 @@ end
 $$;
 
 comment on function core.record_points_together(uuid[], json) is
-'Runs many small api.record_points calls in one transaction. p_calls is an array of their JSON bodies, and p_user_ids gives the caller of each. Returns each call''s response as JSON text. If a call has no new point or needs special handling, its response is null and none of its points is stored; the API then runs it through api.record_points. Special handling is needed for another user''s journey, a walker with an open alert, a point to quarantine, two points with the same time, an implausible jump, a fast clock and input that cannot be parsed. The new live positions are appended to the setting response.publications, as core.publish does. The function is SECURITY DEFINER because row security can check only one user at a time. That is safe for three reasons. Its owner, saferoute_ingest, may only add points, extend a journey''s recorded days and cells, and update live positions. Only the API may call it, and the API can act as any user anyway. And each call can reach only a journey of its own user.';
+'Runs many small api.record_points calls in one transaction. p_calls is an array of their JSON bodies, and p_user_ids gives the caller of each. Returns each call''s response as JSON text. If a call has no new point or needs special handling, its response is null and none of its points is stored; the API then runs it through api.record_points. Special handling is needed for another user''s journey, a walker with an open alert, a point to quarantine, two points with the same time, an implausible jump, a fast clock and input that cannot be parsed. An unusual point also affects the other calls for its journey. The new live positions are appended to the setting response.publications, as core.publish does. The function is SECURITY DEFINER because row security can check only one user at a time. That is safe for three reasons. Its owner, saferoute_ingest, may only add points, extend a journey''s recorded days and cells, and update live positions. Only the API may call it, and the API can act as any user anyway. And each call can reach only a journey of its own user.';
 alter function core.record_points_together(uuid[], json) owner to saferoute_ingest;
 grant execute on function core.record_points_together(uuid[], json) to authenticator;

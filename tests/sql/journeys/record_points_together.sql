@@ -1,7 +1,7 @@
 -- Tests record_points_together, which stores many people's small record_points requests ("calls") in one transaction.
 -- It returns one response per call. A null response means that the call was not handled, and is left to the ordinary
 -- path: a separate call of api.record_points.
-select plan(41);
+select plan(47);
 
 create function pg_temp.at(p_point text) returns text language sql as $$
 select format('{"recorded_at":"%s","lon":-77.03,"lat":38.9%s}', to_char(now() at time zone 'UTC' - interval '1 hour', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'), p_point)
@@ -68,7 +68,25 @@ select is(
 );
 select is(
     pg_temp.together(format('[{"by":1,"to":2,"points":[%1$s,%1$s]},{"by":1,"to":2,"points":[%1$s]},{"by":1,"to":2,"points":[%1$s]}]', pg_temp.at(''))),
-    array[null, pg_temp.plain(1), null], 'a call is left to the ordinary path if it repeats a point''s time, within the call or from an earlier call in the group'
+    array[null, null, null]::text[], 'the calls for a journey are left to the ordinary path if two of its points have the same time'
+);
+
+create function pg_temp.ago(p_seconds integer, p_accuracy_m integer) returns text language sql as $$
+select pg_temp.at(format(',"recorded_at":%s,"accuracy_m":%s', to_json(now() - p_seconds * interval '1 second'), p_accuracy_m))
+$$;
+select is(
+    pg_temp.together(format(
+        '[{"by":5,"to":6,"points":[%s,%s]},{"by":5,"to":6,"points":[%s]}]', pg_temp.ago(30, 500), pg_temp.ago(100, 8), pg_temp.ago(40, 100)
+    )),
+    array[pg_temp.plain(2), pg_temp.plain(1)], 'two calls for one journey are stored, in any order of time'
+);
+select results_eq(
+    $$select accuracy_m from core.live_positions where journey_id = '00000000-0000-7000-8000-000000000006'$$,
+    array[100::real], 'a poor position is shown once it is a minute newer than the good one, but a useless one is not'
+);
+select is(
+    pg_temp.together(format('[{"by":5,"to":6,"points":[%s,%s]}]', pg_temp.ago(30, 500), pg_temp.ago(20, 8))),
+    array[pg_temp.plain(1, 1)], 'a resent point that is newer than the live position counts as a duplicate'
 );
 
 -- If a call has any problem, none of its points are stored. The other calls in the group are still stored.
@@ -110,6 +128,20 @@ select pg_temp.left_out(
 select pg_temp.left_out(
     format('{"by":1,"to":2,"points":[%s,%s]}', pg_temp.at(format(',"recorded_at":%s', to_json(now() - interval '3 days'))), '7'), 'a point without a partition together with an unreadable point'
 );
+
+update core.journeys set clock_ahead_by = '5 minutes'
+where journey_id = '00000000-0000-7000-8000-000000000006';
+select pg_temp.left_out(format('{"by":5,"to":6,"points":[%s]}', pg_temp.ago(10, 8)), 'a point of a phone whose clock was fast');
+create temporary view inserts as
+select sum(pg_stat_get_xact_tuples_inserted(relid)) as attempts from pg_partition_tree('core.journey_points');
+create temporary table earlier as select attempts from inserts;
+select is(
+    core.record_points(
+        '00000000-0000-4000-8000-000000000005', '00000000-0000-7000-8000-000000000006', format('[%s,7]', pg_temp.ago(-290, 8))::json
+    ) ->> 'accepted',
+    '1', 'the ordinary path stores a point of that phone, also beside an unreadable one'
+);
+select results_eq('select attempts from inserts', 'select attempts + 1 from earlier', 'it inserts that point only once');
 
 revoke execute on function api.record_points(uuid, json) from authenticated;
 select is(
