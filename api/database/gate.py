@@ -8,12 +8,12 @@ sends positions seconds apart.
 import asyncio
 import time
 
-_LINGER = 0.05  # Seconds to wait for more uploads. If `_MANY` have come by then, wait once more.
-_MANY = 8
-# If `_MANY` uploads arrive within these seconds, they go on at once. Such a burst usually comes
+_LINGER = 0.05  # Seconds to wait for more uploads. The wait is repeated while they keep coming.
+_LONGEST = 0.2
+# This many uploads go on at once if they arrive within these seconds. Such a burst usually comes
 # from clients that each wait for their response, so no more uploads would follow.
-_BURST_S = 0.004
-_ENOUGH = 32  # This must stay well below nginx's limit on concurrent uploads.
+_BURSTS = {8: 0.004, 32: 0.025}
+_ENOUGH = 48  # This is half of nginx's limit, so that a group can gather while another is stored.
 
 
 class Gate:
@@ -25,7 +25,8 @@ class Gate:
         self.expected = 0
         """The number of released uploads that have not yet reached their batch."""
         self._held: list[asyncio.Future[None]] = []
-        self._since = 0.0
+        self._first_at = self._last_at = 0.0
+        self._is_steady = False
         self._timer: asyncio.Handle | None = None
 
     async def wait(self) -> None:
@@ -35,25 +36,32 @@ class Gate:
         loop = asyncio.get_running_loop()
         released = loop.create_future()
         self._held.append(released)
-        count = len(self._held)
+        self._last_at = time.monotonic()
         if self._timer is None:
-            self._since = time.monotonic()
+            self._first_at = self._last_at
             self._timer = loop.call_later(_LINGER, self._end_linger)
-        elif count == _ENOUGH or (count == _MANY and time.monotonic() - self._since < _BURST_S):
+        elif len(self._held) == _ENOUGH or self._is_burst():
             # Include the other uploads that arrive in this iteration of the event loop.
             self._timer.cancel()
             self._timer = loop.call_soon(self._release)
         await released
 
+    def _is_burst(self) -> bool:
+        # A steady stream also bunches up, whenever the process has been busy for a moment.
+        within = _BURSTS.get(len(self._held), 0)
+        return not self._is_steady and self._last_at - self._first_at < within
+
     def _end_linger(self) -> None:
-        if len(self._held) < _MANY:
+        now = time.monotonic()
+        if now - self._last_at > _LINGER / 2 or now - self._first_at > _LONGEST - _LINGER / 2:
             self._release()
         else:
-            self._timer = asyncio.get_running_loop().call_later(_LINGER, self._release)
+            self._timer = asyncio.get_running_loop().call_later(_LINGER, self._end_linger)
 
     def _release(self) -> None:
         held = [released for released in self._held if not released.cancelled()]
         self._held, self._timer = [], None
         self.is_busy, self.expected = len(held) > 1, len(held)
+        self._is_steady = self._last_at - self._first_at > _LINGER
         for released in held:
             released.set_result(None)
