@@ -16,6 +16,7 @@ from api.shared.errors import RequestError
 from api.streams import codes
 from api.streams.access import Access, Guest
 from api.streams.hub import NOT_YET, Hub, Subscription, Topic, Watcher, topic_id
+from api.streams.leases import Leases
 from api.streams.ledger import Ledger
 from api.streams.subscriber import Subscriber
 from common.redis.client import Redis, RedisGoneError
@@ -29,6 +30,8 @@ MAX_PER_SHARE = 100
 """Maximum connections to this process with one share link."""
 _TIMEOUT = 5.0
 _READ = "select tasks.note_inbox_read($1, $2)"
+_SHARES = "select live.share_leases($1, $2)"
+_WALKS = "select live.watcher_leases($1, $2)"
 _SNAPSHOT = "select live.journey_snapshot($1, $2, $3, $4)::text"
 
 
@@ -45,7 +48,10 @@ class FanOut:
         self._redis = redis
         self.hub = Hub()
         self.access = Access(servers, tokens, redis)
-        self._ledger = Ledger(servers, self.hub, self._shares, self._walks)
+        self._shares = Leases(servers, "shares", _SHARES, self._closed)
+        self._walks = Leases(servers, "walks", _WALKS, self._ended)
+        self.ledger = Ledger(servers, self.hub, [self._shares, self._walks])
+        self.hub.ask = self.ledger.ask
         self._subscriber = Subscriber(redis, self.hub.published, self._on_subscribed)
         self._by_subject: defaultdict[str, list[Watcher]] = defaultdict(list)
         self._guests: dict[Watcher, Guest] = {}
@@ -54,17 +60,15 @@ class FanOut:
 
     def open(self) -> None:
         """Start listening to Redis and polling the database."""
-        hub = self.hub
-        hub.listen, hub.leave = self._subscriber.listen, self._subscriber.leave
-        hub.ask = self._ledger.ask
+        self.hub.listen, self.hub.leave = self._subscriber.listen, self._leave
         self._subscriber.open()
-        self._ledger.open(self._closed, self._ended)
+        self.ledger.open()
 
     async def close(self) -> None:
         if self._reading is not None:
             self._reading.cancel()
             await asyncio.wait([self._reading])
-        await self._ledger.close()
+        await self.ledger.close()
         await self._subscriber.close()
 
     def register(self, watcher: Watcher, guest: Guest) -> bool:
@@ -81,6 +85,8 @@ class FanOut:
             same.pop(0).close(codes.REPLACED)
         same.append(watcher)
         self._guests[watcher] = guest
+        if guest.share is not None:
+            self._shares.add(UUID(guest.share.share_id), UUID(guest.share.journey_id))
         return True
 
     def unregister(self, watcher: Watcher) -> None:
@@ -92,6 +98,8 @@ class FanOut:
                 same.remove(watcher)
             if not same:
                 del self._by_subject[guest.subject]
+                if guest.share is not None:
+                    self._shares.remove(UUID(guest.share.share_id), UUID(guest.share.journey_id))
 
     def error(self, code: str, details: str | None = None) -> RequestError:
         """Return the error that core.error_codes defines for this code."""
@@ -122,6 +130,8 @@ class FanOut:
         watcher.send(since, start)
         watcher.send(newest, snapshot.encode())
         self.hub.start_after_snapshot(subscription, newest, parsed["state_seq"])
+        if guest.user_id is not None:
+            self._walks.add(UUID(guest.user_id), found)
         return subscription
 
     async def look(self, guest: Guest, name: object, last_seq: object) -> bytes:
@@ -182,7 +192,7 @@ class FanOut:
         topic = self.hub.topic(on)
         if topic is None:
             return
-        self._ledger.ask(topic)
+        self.ledger.ask(topic)
         if topic.is_journey:
             self._unread[topic] = None
             if self._reading is None or self._reading.done():
@@ -203,22 +213,14 @@ class FanOut:
                 if last is not None:
                     self.hub.moved(topic, orjson.loads(last), last)
 
-    def _shares(self) -> set[str]:
-        """Return the ids of the shares that have watchers."""
-        return {guest.share.share_id for guest in self._guests.values() if guest.share is not None}
+    def _leave(self, topic: Topic) -> None:
+        self._subscriber.leave(channel(topic.name).encode())
+        if topic.is_journey:
+            self._walks.remove_walk(topic.id)
 
-    def _closed(self, share_id: str) -> None:
-        for watcher in tuple(self._by_subject.get(share_id, ())):
-            watcher.revoked(share_id)
-
-    def _walks(self) -> set[tuple[UUID, UUID]]:
-        """Return (user id, journey id) for each walk that a signed-in user is watching."""
-        return {
-            (UUID(guest.user_id), topic.id)
-            for topic in self.hub.topics(journeys=True)
-            for watcher in topic.subscriptions
-            if (guest := self._guests.get(watcher)) is not None and guest.user_id is not None
-        }
+    def _closed(self, share_id: UUID, _walk_id: UUID) -> None:
+        for watcher in tuple(self._by_subject.get(str(share_id), ())):
+            watcher.revoked(str(share_id))
 
     def _ended(self, user_id: UUID, walk_id: UUID) -> None:
         name = f"journey:{walk_id}"

@@ -88,7 +88,7 @@ class Topic:
         For a user topic it refers to inbox entries, and for a journey topic to the walk's state
         changes.
         """
-        # Each poll reads this for every topic, and the loop is several times faster than min().
+        # The loop is several times faster than min().
         lowest = NOT_YET
         for subscription in self.subscriptions.values():
             seq = subscription.state_seq if self.is_journey else subscription.seq
@@ -101,17 +101,25 @@ class Hub:
 
     def __init__(self) -> None:
         self._topics: dict[bytes, Topic] = {}
+        self._by_suffix: dict[str, set[Topic]] = {}
         self.listen: Callable[[bytes], None] = lambda _: None
         """Called with a topic's channel when the topic gets its first watcher."""
-        self.leave: Callable[[bytes], None] = lambda _: None
-        """Called with a topic's channel when the topic loses its last watcher."""
+        self.leave: Callable[[Topic], None] = lambda _: None
+        """Called when a topic loses its last watcher."""
         self.ask: Callable[[Topic], None] = lambda _: None
         """Called when the database may have messages that a topic's watchers have missed."""
         TOPICS.set_function(lambda: len(self._topics))
 
-    def topics(self, *, journeys: bool) -> list[Topic]:
-        """Return either the journey topics or the user topics."""
-        return [topic for topic in self._topics.values() if topic.is_journey == journeys]
+    @property
+    def is_empty(self) -> bool:
+        """Whether nobody watches any topic."""
+        return not self._topics
+
+    def changed(self, suffixes: Iterable[str] | None) -> list[Topic]:
+        """Return the topics whose ids have these suffixes, or all topics for None."""
+        if suffixes is None:
+            return list(self._topics.values())
+        return [topic for suffix in suffixes for topic in self._by_suffix.get(suffix, ())]
 
     def topic(self, name: bytes) -> Topic | None:
         """Return the topic of this Redis channel, or None if nobody watches it."""
@@ -125,6 +133,7 @@ class Hub:
         topic = self._topics.get(on)
         if topic is None:
             topic = self._topics[on] = Topic(name, name.startswith("journey:"), topic_id)
+            self._by_suffix.setdefault(id_suffix(topic_id), set()).add(topic)
             self.listen(on)
         state_seq = NOT_YET if topic.is_journey else 0
         subscription = Subscription(watcher, topic, seq, state_seq, grid)
@@ -138,7 +147,11 @@ class Hub:
             if not topic.subscriptions:
                 on = channel(topic.name).encode()
                 del self._topics[on]
-                self.leave(on)
+                suffix = id_suffix(topic.id)
+                self._by_suffix[suffix].remove(topic)
+                if not self._by_suffix[suffix]:
+                    del self._by_suffix[suffix]
+                self.leave(topic)
 
     def published(self, on: bytes, payload: bytes) -> None:
         """Handle a message from Redis."""
@@ -247,6 +260,11 @@ def _coarse(message: dict[str, Any], grid: float) -> bytes:
     return orjson.dumps({**message, "lon": round(lon, 6), "lat": round(lat, 6)})
 
 
+def id_suffix(whole: UUID) -> str:
+    """Return the part of an id that `core.live_changes` holds."""
+    return str(whole)[-8:]
+
+
 def topic_id(name: object) -> tuple[str, UUID]:
     """Parse a topic name into its kind and id. Raise ValueError if it is invalid."""
     if not isinstance(name, str):
@@ -256,5 +274,5 @@ def topic_id(name: object) -> tuple[str, UUID]:
         raise ValueError
     if str(UUID(text)) != text:
         raise ValueError
-    # asyncpg's subclass is hashed and encoded in C, which every poll does for every topic.
+    # asyncpg's subclass is hashed and encoded in C, which matters when all topics are read.
     return kind, pgproto.UUID(text)

@@ -16,7 +16,7 @@ CLOSED = Counter(
 )
 READINGS = Counter(
     "saferoute_live_readings",
-    "Database queries: regular polls of alerts, states and shares, and extra queries after a gap "
-    "or a new subscription. Failed queries are counted a second time.",
+    "Database queries: regular polls for changes, reads of alerts and states, and checks of access "
+    "to shares and walks. Failed queries are counted a second time.",
     ["reason"],
 )

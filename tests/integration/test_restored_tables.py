@@ -89,7 +89,7 @@ def test_the_rows_are_those_of_the_moment_and_what_people_did_since(shared_db, t
         for batch in json.loads(kept)["batches"][1:]:
             plan.add(batch)
         manual = [m for m in plan.manual if m["changed_at"] > moment.isoformat()]
-        own = {table} - {*carried, "decisions"}
+        own = {table} - {*carried, "decisions", "live_changes"}
         expected = truth | (contents(world, own) if own else set())
         with db.transaction(force_rollback=True):
             db.execute("set role saferoute_owner")

@@ -95,7 +95,7 @@ def test_positions_are_held_back_until_the_watcher_has_its_snapshot() -> None:
 def test_the_hub_unsubscribes_from_a_topic_when_its_last_watcher_leaves() -> None:
     hub, watcher, subscription, _ = watching(PERSON)
     left: list[bytes] = []
-    hub.leave = left.append
+    hub.leave = lambda topic: left.append(channel(topic.name).encode())
     again = hub.subscribe(watcher, PERSON, ID, 0)
     # This has no effect, because the second subscription has replaced the first.
     hub.unsubscribe(subscription)

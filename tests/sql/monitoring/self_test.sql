@@ -24,6 +24,7 @@ select c.relname || ' ' || (xpath('//n/text()', query_to_xml(format('select coun
 from pg_class as c
 where c.relnamespace = 'core'::regnamespace and c.relkind = 'r' and not c.relispartition
     and c.relname not in ('manual_changes', 'manual_rows') -- They note this file's own updates.
+    and c.relname <> 'live_changes' -- Its rows expire within minutes.
 $$;
 create temporary table before as select pg_temp.row_counts();
 

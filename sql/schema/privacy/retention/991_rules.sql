@@ -44,6 +44,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'after the report, or 30 days after it was refused or withdrawn', 'expires_at < now()'
 ),
 ('left_trackers', '{core.left_trackers}', 'Where a tracker lay that its owner did not carry', '1 day', 'after it was received', 'noted_at < $1'),
+('live_changes', '{core.live_changes}', 'The last eight digits of the id of a walk or inbox that has changed', '5 minutes', 'after the change', 'changed_at < $1'),
 ('live_positions', '{core.live_positions}', 'The newest position of a walk, for those who watch it', '1 day', 'after it was recorded', 'recorded_at < $1'),
 ('message_counts', '{core.message_counts}', 'The number of messages for each person and address', null, 'until its limit no longer counts it', 'expires_at < now()'),
 ('messages', '{core.outbound_messages}', 'Messages that are not about alerts, with their address', '30 days', 'after they were queued', 'created_at < $1'),
