@@ -3,7 +3,6 @@
 import asyncio
 import itertools
 import time
-from contextlib import aclosing
 
 from bench.alerts.latency import all_shown, call_all, wait_until_sent
 from bench.alerts.platform import Platform
@@ -11,7 +10,6 @@ from bench.harness.figures import percentile
 from bench.harness.processes import Process
 from bench.report import Result
 from tests.ha.outcome import outcome
-from tests.ha.people import Caller
 
 DEAD_S = 0.5  # A killed process is restarted after this many seconds.
 APART_S = 1.0  # The next process is killed this long after the last one is ready again.
@@ -25,13 +23,13 @@ WORDS = {
     "shown_again": "alerts shown twice or out of order",
     "broken_chains": "problems in the chains of events",
 }
-VICTIMS = ["live-1", "alarm-1", "beat-1", "api-1", "redis", "live-2", "alarm-2", "api-2"]
+VICTIMS = ["live-1", "alarm-1", "beat-1", "api-1", "redis", "live-2", "alarm-2", "api-2", "sos-1"]
 
 
 async def chaos(running: Platform, watchers: Process, calls: int, rate: float) -> list[Result]:
     """Send `calls` SOS calls at `rate` per second, and count lost and duplicate messages."""
     began = time.monotonic()
-    async with aclosing(Caller(running.stack.apis)) as caller:
+    async with running.caller() as caller:
         killing = asyncio.create_task(kill_in_turn(running))
         measured = await call_all(running, caller, calls, rate)
         killing.cancel()

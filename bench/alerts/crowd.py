@@ -3,7 +3,6 @@
 import argparse
 import asyncio
 import time
-from contextlib import aclosing
 from pathlib import Path
 from statistics import median
 from typing import Any, NamedTuple
@@ -15,7 +14,7 @@ import uvloop
 from bench.alerts.platform import Platform, platform
 from bench.report import Result, update_result
 from common.system.paths import REPOSITORY
-from tests.ha.people import Caller, token
+from tests.ha.people import token
 from worker.channels.sms_parts import parts_of
 
 WALKERS, CANCELLERS, ROUNDS = 100, 10, 3
@@ -56,7 +55,7 @@ class _Crowd:
     async def play(self) -> Figures:
         """Let the crowd call. Each walker's id is also that of her alert."""
         *crowd, newcomer = self._walkers
-        async with aclosing(Caller(self._running.stack.apis)) as caller:
+        async with self._running.caller() as caller:
             began = time.time()
             for walker in crowd:
                 await caller.raise_sos(walker, walker)
@@ -79,7 +78,7 @@ class _Crowd:
         )
 
     def _cancel(self, walker: str) -> float:
-        url = f"{self._running.stack.apis[0]}/rpc/cancel_sos"
+        url = f"{self._running.stack.lane}/rpc/cancel_sos"
         headers = {"Authorization": f"Bearer {token(walker)}"}
         httpx.post(url, json={"alert_id": walker}, headers=headers).raise_for_status()
         return time.time()

@@ -4,7 +4,7 @@ import argparse
 import asyncio
 import time
 from collections.abc import Sequence
-from contextlib import ExitStack, aclosing, suppress
+from contextlib import ExitStack, suppress
 from dataclasses import replace
 from pathlib import Path
 from statistics import median
@@ -12,13 +12,12 @@ from statistics import median
 import httpx
 import uvloop
 
-from bench.alerts.latency import Measured, call_all, wait_until_sent
+from bench.alerts.latency import Measured, call_all, wait_until_sent, warm_up
 from bench.alerts.platform import CONTACTS, Platform, platform
 from bench.harness.figures import percentile
 from bench.harness.platform import stand_ins
 from bench.report import Result, update_result
 from tests.fixtures import vonage
-from tests.ha.people import Caller
 
 ALERTS, RATE, ROUNDS = 1000, 15, 3
 FAULTS = {
@@ -32,7 +31,7 @@ async def during(fault: str, running: Platform, alerts: int, rate: float) -> lis
     """Raise alerts while the first provider has this fault. Its breaker is closed at first."""
     running.db.execute("delete from core.outbound_services")
     opening = asyncio.create_task(_opening(running))
-    async with aclosing(Caller(running.stack.apis)) as caller:
+    async with running.caller() as caller:
         measured = await call_all(running, caller, alerts, rate)
     assert opening.done(), "the breaker never opened: raise more alerts"
     with suppress(AssertionError):  # What is still unsent counts as missed.
@@ -77,12 +76,6 @@ def _times(running: Platform, measured: Measured) -> list[tuple[float, float]]:
     ]
 
 
-async def _warm_up(running: Platform, rate: float) -> None:
-    async with aclosing(Caller(running.stack.apis)) as caller:
-        await call_all(running, caller, 50, rate)
-    await asyncio.to_thread(wait_until_sent, running, 60)
-
-
 def _round(alerts: int, rate: float) -> list[Result]:
     """Measure each fault once, on a new platform."""
     results = []
@@ -95,7 +88,7 @@ def _round(alerts: int, rate: float) -> list[Result]:
             return gateways + '[[sms]]\nname = "twilio"\ncountries = ["+999"]\n'
 
         with platform(providers) as running:
-            uvloop.run(_warm_up(running, rate))
+            uvloop.run(warm_up(running))
             for fault, behaviour in FAULTS.items():
                 httpx.post(f"{first.url}/behaviours", json=behaviour).raise_for_status()
                 results += uvloop.run(during(fault, running, alerts, rate))

@@ -2,9 +2,14 @@
 
 import asyncio
 import json
+import sys
 import time
 import uuid
-from contextlib import aclosing
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from itertools import cycle, islice
+from statistics import median
 
 from bench.alerts.platform import Platform
 from bench.harness.figures import percentile
@@ -14,25 +19,39 @@ from tests.ha import outcome
 from tests.ha.outcome import inboxes, key_of
 from tests.ha.people import Caller
 
-POINTS = 2000  # Positions per second.
+RATE, POINTS = 5, 500
+"""The SOS calls and positions a second. Two slow cores carry them, with the load generators."""
+LOAD = f"{RATE} SOS and {POINTS} positions a second"
+_CALLERS, _BURST, _BURSTS = 4, 200, 3
 
 
-async def latency(running: Platform, watchers: Process, calls: int, rate: float) -> list[Result]:
-    """Send `calls` SOS calls at `rate` per second, and return the latencies of their notifications.
+async def warm_up(running: Platform) -> None:
+    """Raise an alert for each walker, analyse the tables, and let the backends plan again.
 
-    The walkers take turns to call, and no call waits for an earlier response.
+    Otherwise they would keep their plans for empty tables until autovacuum came, in mid-run.
     """
-    with Process([*PYTHON, "bench.alerts.walkers", str(POINTS), *running.stack.apis]) as walkers:
-        walkers.tell(running.journeys)
-        await asyncio.to_thread(walkers.hear)
-        async with aclosing(Caller(running.stack.apis)) as caller:
-            # Warm up query plans, connections and Python.
-            await call_all(running, caller, 100, rate)
-            measured = await call_all(running, caller, calls, rate)
-        walked = await asyncio.to_thread(walkers.result)
-    await asyncio.to_thread(wait_until_sent, running, 60)
+    async with running.caller() as caller:
+        await _throughput(running, caller, len(running.people.walkers))
+        running.db.execute("vacuum analyze")
+        await _throughput(running, caller, 24)
+
+
+async def latency(running: Platform, watchers: Process, calls: int) -> list[Result]:
+    """Return the latencies of `calls` SOS calls under `LOAD`, and the rate of saturation.
+
+    The walkers take turns to call, and no timed call waits for an earlier response.
+    """
+    async with running.caller() as caller:
+        print(f"Timing {calls} calls, at {LOAD}.", file=sys.stderr)
+        with _walkers(running) as walkers:
+            measured = await call_all(running, caller, calls, RATE)
+            walked = await asyncio.to_thread(walkers.result)
+        await asyncio.to_thread(wait_until_sent, running, 60)
+        print("Saturating the platform.", file=sys.stderr)
+        with _walkers(running):
+            rates = [await _throughput(running, caller, min(calls, _BURST)) for _ in range(_BURSTS)]
     shown = await asyncio.to_thread(all_shown, running, watchers)
-    return [
+    under_load = [
         *of_calls(measured),
         *of_watchers(running, measured, shown),
         *of_texts(running, measured),
@@ -40,6 +59,32 @@ async def latency(running: Platform, watchers: Process, calls: int, rate: float)
         Result("a call with ten points, p99", walked["p99"] * 1000, "ms"),
         Result("calls with points that failed", walked["failed"], "calls", goal="<= 0"),
     ]
+    saturation = f"saturation: alerts raised and sent, at {POINTS} positions a second"
+    return [
+        *(replace(each, measure=f"{each.measure}, at {LOAD}") for each in under_load),
+        Result(saturation, median(rates), "1/s", rounds=_BURSTS),
+    ]
+
+
+@contextmanager
+def _walkers(running: Platform) -> Iterator[Process]:
+    with Process([*PYTHON, "bench.alerts.walkers", str(POINTS), *running.stack.apis]) as walkers:
+        walkers.tell(running.journeys)
+        walkers.expect("ready")
+        yield walkers
+
+
+async def _throughput(running: Platform, caller: Caller, calls: int) -> float:
+    """Raise alerts as fast as they are answered. Return their rate until the last message left."""
+    walkers, began = islice(cycle(running.people.walkers), calls), time.monotonic()
+
+    async def call() -> None:
+        for walker in walkers:
+            await caller.raise_sos(walker, str(uuid.uuid4()))
+
+    await asyncio.gather(*(call() for _ in range(_CALLERS)))
+    await asyncio.to_thread(wait_until_sent, running, 60 + calls)
+    return calls / (time.monotonic() - began)
 
 
 Measured = dict[str, tuple[str, float, float]]
@@ -100,7 +145,8 @@ def of_texts(running: Platform, measured: Measured) -> list[Result]:
     """Return the time until each SMS request reached the provider."""
     began = {}
     for delivery_id, alert_id in running.db.execute(
-        "select delivery_id::text, alert_id::text from core.alert_deliveries where channel = 'sms'"
+        "select delivery_id::text, alert_id::text from core.alert_deliveries"
+        " where channel = 'sms' and kind = 'alert' and tier = 1"
     ):
         if alert_id in measured:
             began[delivery_id] = measured[alert_id][1]

@@ -3,7 +3,7 @@ stand-ins.
 """
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import aclosing, contextmanager
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,7 +15,7 @@ from bench.harness.platform import all_processes, stand_ins
 from bench.harness.processes import temporary_folder
 from bench.harness.servers import bench_redis, pair
 from tests.fixtures.stand_ins import StandIns
-from tests.ha.people import LAT, LON, People, settle
+from tests.ha.people import LAT, LON, Caller, People, settle
 from tests.ha.stack import Stack
 from tests.support.redis_cluster import TestCluster
 
@@ -36,6 +36,10 @@ class Platform:
     """The addresses of the provider stand-ins, which run in a separate process."""
     journeys: list[tuple[str, str]]
     """The (user, journey) pairs of the walkers who only send positions."""
+
+    def caller(self) -> aclosing[Caller]:
+        """Return a client that calls for help through the lane, for `async with`."""
+        return aclosing(Caller(self.stack.apis, self.stack.lane))
 
     def records(self) -> list[dict[str, Any]]:
         """Return the requests that the stand-ins have received."""

@@ -8,28 +8,25 @@ from statistics import median
 import uvloop
 
 from bench.alerts.chaos import chaos
-from bench.alerts.latency import call_all, latency
+from bench.alerts.latency import latency, warm_up
 from bench.alerts.platform import Platform, platform
 from bench.harness.processes import PYTHON, Process
 from bench.report import Result, update_result
-from tests.ha.people import Caller
 
-CALLS, RATE = 1050, 15
+CALLS = 1000
 CHAOS, CHAOS_RATE = 1000, 40
 
 
 async def measure(running: Platform, watchers: Process, given: argparse.Namespace) -> list[Result]:
     """Run the latency part and then the chaos part."""
     watchers.tell(running.people.accounts)
-    caller = Caller(running.stack.apis)
     # One call from every walker gives each watcher a first message, which proves that it is
     # connected.
-    await call_all(running, caller, len(running.people.walkers), RATE)
-    await caller.aclose()
+    await warm_up(running)
     watchers.expect("ready")
     results = []
     if given.calls:
-        results += await latency(running, watchers, given.calls, RATE)
+        results += await latency(running, watchers, given.calls)
     if given.chaos:
         results += await chaos(running, watchers, given.chaos, given.rate)
     return results

@@ -28,14 +28,14 @@ async def main(rate: float, urls: list[str]) -> dict[str, float]:
         (journey, {"Authorization": f"Bearer {token(person)}"})
         for person, journey in json.loads(sys.stdin.readline())
     ]
-    numbers, since = itertools.count(), datetime.now(UTC) - timedelta(hours=1)
+    numbers = itertools.count()
     found = {"stored": 0, "failed": 0}
     times: list[float] = []
 
     async def post(_due: float) -> None:
         number = next(numbers)
         journey, headers = walks[number % len(walks)]
-        at = since + timedelta(milliseconds=100 * number)
+        at = datetime.now(UTC) - timedelta(hours=1)
         points = [
             {"recorded_at": (at + timedelta(milliseconds=n)).isoformat(), "lon": LON, "lat": LAT}
             for n in range(_POINTS)

@@ -12,7 +12,7 @@ from tests.support.redis_cluster import TestCluster
 
 @contextmanager
 def all_processes(servers: Pair, redis: TestCluster, settings: dict[str, str]) -> Iterator[Stack]:
-    """Run the API, the live gateways and the workers, without rate limits."""
+    """Run the API, its lane for alarms, the live gateways and the workers, without rate limits."""
     primary = servers.primary
     with primary.connect() as db:
         db.execute("delete from core.rate_limits")
@@ -22,6 +22,8 @@ def all_processes(servers: Pair, redis: TestCluster, settings: dict[str, str]) -
         temporary_folder() as folder,
         stack_on(ports, "saferoute", primary.password, redis, folder, **settings) as stack,
     ):
+        stack.add_lane()
+        stack["sos-1"].restart()
         yield stack
 
 

@@ -1,17 +1,15 @@
 """Measure how much describing the location in words delays the first message of an SOS."""
 
-from contextlib import aclosing
 from statistics import median
 
 import uvloop
 
-from bench.alerts.latency import Measured, call_all, wait_until_sent
+from bench.alerts.latency import Measured, call_all, wait_until_sent, warm_up
 from bench.alerts.platform import Platform, platform
 from bench.harness.cities import load_map
 from bench.report import Result
 from ops.database.schema.sources import SQL
 from tests.ha.outcome import key_of
-from tests.ha.people import Caller
 from tests.support.postgres import owners_conninfo
 
 ROUNDS, CALLS, RATE = 9, 10, 4
@@ -31,7 +29,8 @@ def results() -> list[Result]:
 async def _measure(running: Platform) -> tuple[float, float]:
     calls: dict[str, Measured] = {_WITH: {}, _WITHOUT: {}}
     walkers = running.people.walkers
-    async with aclosing(Caller(running.stack.apis)) as caller:
+    await warm_up(running)
+    async with running.caller() as caller:
         for number in range(ROUNDS + 1):
             for function, measured in calls.items():
                 running.db.execute(function.encode())

@@ -4,6 +4,7 @@ import random
 import time
 import uuid
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -123,17 +124,21 @@ def settle(
 class Caller:
     """A client that retries an SOS until any API process accepts it."""
 
-    def __init__(self, apis: Sequence[str]) -> None:
-        """`apis` are the URLs of the API processes, which are tried in turn."""
+    def __init__(self, apis: Sequence[str], lane: str | None = None) -> None:
+        """Like nginx, try the `lane` for three seconds, and then the `apis` in turn."""
+        self._lane = lane
         self._apis = apis
         self._next = 0
         self.tries = 0
-        self._client = httpx.AsyncClient(timeout=5, limits=httpx.Limits(max_connections=200))
+        self._client = httpx.AsyncClient(limits=httpx.Limits(max_connections=200))
 
     async def raise_sos(self, walker: str, alert_id: str) -> dict[str, Any]:
         """Raise an SOS and return the response. Retries reuse the id, so they are idempotent."""
         body = {"alert_id": alert_id, "lon": LON, "lat": LAT, "message": "Help"}
         headers = {"Authorization": f"Bearer {token(walker)}"}
+        if self._lane is not None:
+            with suppress(httpx.TransportError, BusyError):
+                return await self._post(self._lane, body, headers, 3)
         answer: dict[str, Any] = {}
         async for attempt in AsyncRetrying(
             retry=retry_if_exception_type((httpx.TransportError, BusyError)),
@@ -142,15 +147,19 @@ class Caller:
             reraise=True,
         ):
             with attempt:
-                self.tries += 1
                 self._next += 1
-                url = f"{self._apis[self._next % len(self._apis)]}/rpc/raise_sos"
-                response = await self._client.post(url, json=body, headers=headers)
-                if response.status_code == 503:
-                    raise BusyError(response.text)
-                assert response.status_code == 200, response.text
-                answer = response.json()
+                api = self._apis[self._next % len(self._apis)]
+                answer = await self._post(api, body, headers, 5)
         return answer
+
+    async def _post(self, api: str, body: object, headers: dict[str, str], seconds: float) -> Any:
+        self.tries += 1
+        url = f"{api}/rpc/raise_sos"
+        response = await self._client.post(url, json=body, headers=headers, timeout=seconds)
+        if response.status_code == 503:
+            raise BusyError(response.text)
+        assert response.status_code == 200, response.text
+        return response.json()
 
     async def aclose(self) -> None:
         """Close the client's connections."""

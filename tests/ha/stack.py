@@ -90,6 +90,8 @@ class Stack:
     """The URLs of the API processes."""
     gateways: list[str] = field(default_factory=list)
     """The URLs of the live gateways."""
+    lane: str | None = None
+    """The URL of the lane for alarms, if there is one."""
 
     def __getitem__(self, name: str) -> Process:
         return self.processes[name]
@@ -99,6 +101,12 @@ class Stack:
         port = free_port()
         self.apis.append(f"http://127.0.0.1:{port}")
         self._add("api", "api", [], SAFEROUTE_API_PORT=str(port))
+
+    def add_lane(self) -> None:
+        """Add the lane for alarms, as sos-1."""
+        port = free_port()
+        self.lane = f"http://127.0.0.1:{port}"
+        self._add("sos", "api", ["sos"], SAFEROUTE_API_PORT=str(port))
 
     def add_gateway(self) -> None:
         """Add a live gateway."""
