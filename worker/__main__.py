@@ -12,6 +12,7 @@ from contextlib import suppress
 from typing import cast
 
 import psycopg
+from celery import signals
 from celery.apps.beat import Beat
 from celery.exceptions import CPendingDeprecationWarning
 
@@ -22,7 +23,7 @@ from common.system import logs
 from worker.app import QUEUES, app, transport_options
 from worker.channels import telemetry
 from worker.monitoring import health, metrics
-from worker.runtime import database
+from worker.runtime import database, warming
 
 
 def main(words: list[str]) -> int | None:
@@ -61,6 +62,8 @@ def _work(queue: str) -> int | None:
     app.conf.include = kind.modules
     app.conf.broker_transport_options = transport_options(settings(), queue)
     telemetry.tracer()  # Import its libraries now, so that the first alarm does not wait for that.
+    if queue == "alarm":
+        signals.worker_ready.connect(warming.start)
     # Start the worker without Celery's command line, whose imports take 6 MB.
     worker = app.Worker(
         queues=[queue],

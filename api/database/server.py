@@ -20,7 +20,6 @@ from api.database.states import (
     ServerGoneError,
     State,
 )
-from api.shared.alarm_lane import LaneSettings, raise_backend_priority
 from api.shared.errors import unavailable
 from common.security import tls
 from common.settings import Settings
@@ -77,7 +76,6 @@ class Server:
         self._moved = moved
         self._changed = changed
         self.lanes = Lanes(self._size)
-        self._is_lane = isinstance(settings, LaneSettings)
         # Behind a pooler, priority calls have their own pool, and so the second of these stacks.
         self._idle: tuple[list[asyncpg.Connection], ...] = ([], [])
         self._opened: dict[asyncpg.Connection, float] = {}
@@ -149,7 +147,7 @@ class Server:
         self.state = "standby" if seen.is_standby else "primary"
         if before != self.state:
             self._changed()
-        await self._replace_the_oldest()
+        await self._tend()
 
     def _log_if_refused(self, error: BaseException) -> None:
         """Log the error if retrying will not fix it, as with a wrong password or certificate."""
@@ -226,20 +224,25 @@ class Server:
         idle = self._idle[is_priority and self._is_pooled]
         while idle:
             connection = idle.pop()
-            is_current = self._opened.get(connection, 0) >= self._monitor.watched_since
-            if is_current and not connection.is_closed():
+            if self._is_usable(connection):
                 return connection
             self._drop(connection)
         return None
 
+    def _is_usable(self, connection: asyncpg.Connection) -> bool:
+        is_current = self._opened.get(connection, 0) >= self._monitor.watched_since
+        return is_current and not connection.is_closed()
+
+    async def _open(self, is_priority: bool) -> asyncpg.Connection:
+        connection = await logins.connect(self._where[is_priority])
+        # A pooler leads to only one server, and this check could wait long in its queue.
+        if not self._is_pooled:
+            await self._monitor.confirm(connection)
+        return connection
+
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:
         try:
-            connection = await logins.connect(self._where[is_priority])
-            # A pooler leads to only one server, and this check could wait long in its queue.
-            if not self._is_pooled:
-                await self._monitor.confirm(connection)
-                if self._is_lane:
-                    await raise_backend_priority(connection, logins.CONNECT_TIMEOUT)
+            return self._adopt(await self._open(is_priority))
         except UNREACHABLE as error:
             self.lanes.leave(is_priority)
             self._nudged.set()
@@ -249,6 +252,8 @@ class Server:
         except asyncio.CancelledError:
             self.lanes.leave(is_priority)
             raise
+
+    def _adopt(self, connection: asyncpg.Connection) -> asyncpg.Connection:
         connection.add_log_listener(self._on_warning)
         self._opened[connection] = time.monotonic()
         return connection
@@ -356,7 +361,7 @@ class Server:
         self._not_on_standbys.discard(connection)
         connection.terminate()
 
-    async def _replace_the_oldest(self) -> None:
+    async def _tend(self) -> None:
         """Close the connection that has been idle for longest, if it is older than `_LIFETIME`.
 
         A PostgreSQL backend's caches of partitions and plans only grow, so replacing the connection

@@ -17,10 +17,12 @@ from typing import Any
 import asyncpg
 
 from api.database.consistency import History, Position
+from api.database.lane_server import LaneServer
 from api.database.monitor import UNREACHABLE
 from api.database.outages import LATEST, PATIENCE, Outages
 from api.database.server import Server
 from api.database.states import STATES, ReadCancelledError, Report, ServerGoneError
+from api.shared.alarm_lane import LaneSettings
 from api.shared.errors import unavailable
 from api.shared.metrics import READS, REPLICA_WAITS, WRITE_WAITS
 from common.settings import Settings
@@ -47,9 +49,8 @@ class Servers:
 
         `changed` is called when the SQL functions in the database may have changed.
         """
-        self._all = [
-            Server(address, settings, self._arrange, changed) for address in settings.hosts
-        ]
+        kind = LaneServer if isinstance(settings, LaneSettings) else Server
+        self._all = [kind(address, settings, self._arrange, changed) for address in settings.hosts]
         self._max_lag_s = settings.max_read_lag_s
         self._history = History()
         self._primary: Server | None = None

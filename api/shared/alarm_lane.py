@@ -1,6 +1,6 @@
 """The lane for alarms: an API process to which nginx sends only calls about alerts.
 
-It differs from the others in having connections of its own and a higher CPU priority.
+It differs from the others in having warm connections of its own and a higher CPU priority.
 """
 
 import asyncio

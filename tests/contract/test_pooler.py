@@ -201,3 +201,21 @@ def test_the_databases_defaults_do_not_reach_calls_through_the_pooler(primary, t
                 *("1970-01-02 00:00:00+00", "1 day 26:00:00", "1.234567"),
                 *("\\xc3a9", "a", "2", "read committed"),
             ]
+
+
+def test_the_lane_rehearses_through_the_pooler(primary, template, tmp_path):
+    if version() < (1, 21):
+        pytest.skip(f"{PROGRAM} is older than 1.21: `make test-matrix` runs this test")
+    port = free_port()
+    pooled = {"SAFEROUTE_POOLER_PORT": str(port)}
+    with (
+        database_to_serve(primary, template, "pooled") as database,
+        running(port, primary, tmp_path),
+        serve([primary.port], "pooled", primary.password, "api", "sos", **pooled) as lane,
+    ):
+        rehearsed = "select pg_stat_get_tuples_inserted('core.alerts'::regclass)"
+        eventually(lambda: database.execute(rehearsed).fetchone()[0] > 0)
+        body, walker = {"countdown_s": 30}, bearer(sub="00000000-0000-4000-8000-000000000001")
+        httpx.post(lane.rpc("raise_sos"), json=body, headers=walker).raise_for_status()
+        assert database.execute("select from core.alerts").rowcount == 1
+        assert database.execute("select from pgmq.q_alarm").rowcount == 1

@@ -25,6 +25,7 @@ _PYTHON = f"{_VENV}/bin/python"
 _POOLER_WORKS = (
     "test_many_processes_share_few_connections",
     "test_the_databases_defaults_do_not_reach_calls_through_the_pooler",
+    "test_the_lane_rehearses_through_the_pooler",
 )
 _POOLER_IS_REJECTED = ("test_an_old_pgbouncer_is_rejected",)
 _PYTEST = ("-m", "pytest", "-q", "-p", "no:cacheprovider", "-m", "not chaos and not machines")

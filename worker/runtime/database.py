@@ -81,18 +81,30 @@ def discard_expired(queue: str) -> None:
         connection.execute(statement.format(sql.Identifier(f"q_{queue}")))
 
 
+def has_ended(connection: psycopg.Connection[Any]) -> bool:
+    """Return whether the server has closed this idle connection, which makes it readable."""
+    unread = select.poll()
+    unread.register(connection, select.POLLIN)
+    return bool(unread.poll(0))
+
+
+def full_pool() -> ConnectionPool[psycopg.Connection[Any]]:
+    """Make this process's pool keep all its connections open, and return it."""
+    pool = _pool()
+    pool.resize(_CONNECTIONS)
+    return pool
+
+
 @contextmanager
 def _connection() -> Iterator[psycopg.Connection[Any]]:
     """Lend a connection, after replacing those that a restart or a switchover has closed.
 
-    An idle connection is readable once the server has closed it. The pool's own `check` option
-    would cost every call a round trip, and would sleep a second after each broken connection.
+    The pool's own `check` option would cost every call a round trip, and would sleep a second after
+    each broken connection.
     """
     pool = _pool()
     with pool.connection() as connection:
-        unread = select.poll()
-        unread.register(connection, select.POLLIN)
-        if not unread.poll(0):
+        if not has_ended(connection):
             yield connection
             return
     pool.check()

@@ -2,7 +2,7 @@ create or replace function core.refuse_dry_run() returns void
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select core.fail('SR103') where current_setting('request.is_dry_run', true) = 'on'
+select core.fail('SR103') where core.is_dry_run()
 $$;
 
 comment on function core.refuse_dry_run() is

@@ -16,7 +16,8 @@ begin
         v_until := core.repeat_waits_until(p_delivery);
     end if;
     if coalesce(v_until <= clock_timestamp(), true) then
-        if not p_asks_sender then
+        -- A rehearsal must not take the senders' lock, for which real messages would wait.
+        if not p_asks_sender or core.is_dry_run() then
             return false;
         end if;
         v_sender := core.sender_for(p_delivery.delivery_id, p_delivery.channel, p_delivery.address);

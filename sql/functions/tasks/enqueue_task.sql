@@ -11,6 +11,10 @@ declare
         p_arguments, '{}'::json, '{"callbacks": null, "errbacks": null, "chain": null, "chord": null}'::json
     );
 begin
+    -- A rollback would not give back the task's number, from which pgmq.metrics counts the tasks.
+    if core.is_dry_run() then
+        return;
+    end if;
     perform pgmq.send(
         p_queue,
         jsonb_build_object(

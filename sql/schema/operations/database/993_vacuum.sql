@@ -21,8 +21,15 @@ alter table core.watches set (vacuum_truncate = off);
 alter table core.live_positions set (vacuum_truncate = off);
 alter table core.live_changes set (vacuum_truncate = off);
 alter table core.trackers set (vacuum_truncate = off);
-alter table core.owed_messages set (vacuum_truncate = off);
-alter table core.outbound_turns set (vacuum_truncate = off);
+do $$
+declare
+    v_table regclass;
+begin
+    foreach v_table in array core.rehearsed_tables() loop
+        execute format('alter table %s set (vacuum_truncate = off)', v_table);
+    end loop;
+end
+$$;
 
 -- No query searches these geometries. Sampling them took most of the time of an analysis, because every route had to be
 -- fetched from out-of-line storage.
