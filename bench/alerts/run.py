@@ -11,8 +11,9 @@ from bench.alerts.chaos import chaos
 from bench.alerts.latency import latency, warm_up
 from bench.alerts.platform import Platform, platform
 from bench.harness.processes import PYTHON, Process
-from bench.report import Result, update_result
+from bench.report import Result, recorded, save, update_result
 
+HERE = Path(__file__).parent
 CALLS = 1000
 CHAOS, CHAOS_RATE = 1000, 40
 
@@ -42,7 +43,7 @@ def one_run(given: argparse.Namespace) -> list[Result]:
 
 
 def medians(runs: list[list[Result]]) -> list[Result]:
-    """Return the median over the runs of each latency that has a goal."""
+    """Return the median over the runs of the saturation, and of each latency that has a goal."""
     return [
         replace(
             same[0],
@@ -51,8 +52,14 @@ def medians(runs: list[list[Result]]) -> list[Result]:
             rounds=len(same),
         )
         for same in zip(*runs, strict=True)
-        if same[0].goal and same[0].unit == "ms"
+        if (same[0].goal and same[0].unit == "ms") or same[0].measure.startswith("saturation")
     ]
+
+
+def forget_other_loads(results: list[Result]) -> None:
+    """Remove the earlier records of these figures, whichever load their names end with."""
+    names = {each.measure.partition(", at ")[0] for each in results}
+    save(HERE, [old for old in recorded(HERE) if old["measure"].partition(", at ")[0] not in names])
 
 
 def main() -> None:
@@ -65,7 +72,9 @@ def main() -> None:
     given = parser.parse_args()
     runs = [one_run(given) for _ in range(given.runs)]
     results = medians(runs) if given.runs > 1 else runs[0]
-    update_result(Path(__file__).parent, "Alerts", results, given.is_try)
+    if not given.is_try:
+        forget_other_loads(results)
+    update_result(HERE, "Alerts", results, given.is_try)
 
 
 if __name__ == "__main__":
