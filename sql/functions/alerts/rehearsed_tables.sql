@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 select '{
     contacts, alerts, alert_chains, alert_events, alert_recipients, owed_messages, alert_deliveries, alert_links,
-    alert_charges, inboxes, inbox_entries, decisions, outbound_turns
+    alert_charges, inboxes, inbox_entries, live_changes, decisions, outbound_turns
 }'::text[]::regclass[]
 $$;
 

@@ -19,7 +19,6 @@ alter table core.alert_deliveries set (autovacuum_analyze_scale_factor = 1);
 -- again. The task queues get the same setting in ops/database/schema/queues.py.
 alter table core.watches set (vacuum_truncate = off);
 alter table core.live_positions set (vacuum_truncate = off);
-alter table core.live_changes set (vacuum_truncate = off);
 alter table core.trackers set (vacuum_truncate = off);
 do $$
 declare
