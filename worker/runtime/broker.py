@@ -4,11 +4,12 @@ kombu rebuilds the connection string from host, port, user and password, and dro
 options. After a failover it would then connect to a standby, which cannot hand out messages.
 """
 
+from datetime import timedelta
 from typing import Any
 
 import psycopg
 from kombu.transport import pgmq
-from pgmq import PGMQueue
+from pgmq import Message, PGMQueue
 from psycopg_pool import ConnectionPool
 
 from common.settings import sessions
@@ -22,11 +23,30 @@ _CONNECT_TIMEOUT_S = 5
 
 
 class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
-    """The pgmq client, which deletes a finished task in one round trip instead of three.
-
-    Reads keep their transaction. A poll outlives a killed worker by up to a second, and without the
-    rollback it would hide a new task from the other workers.
+    """The pgmq client, which waits cheaply, and needs one round trip instead of three to read or
+    delete a task.
     """
+
+    def read_with_poll(
+        self,
+        queue: str,
+        vt: int | None = None,
+        qty: int = 1,
+        max_poll_seconds: int = 5,
+        poll_interval_ms: int = 100,
+        *_: Any,
+        **__: Any,
+    ) -> list[Message]:
+        """Wait for tasks, and then take up to `qty` of them for `vt` seconds.
+
+        These are two statements, because the wait outlives a killed worker by up to a second, and
+        must not hide a new task from the other workers.
+        """
+        assert self.pool is not None
+        times = timedelta(seconds=max_poll_seconds), timedelta(milliseconds=poll_interval_ms)
+        with self.pool.connection() as connection:
+            connection.execute("select tasks.wait_for_task(%s, %s, %s)", [queue, *times])
+            return self.read_batch(queue, vt, qty, conn=connection)
 
     def delete(self, queue: str, msg_id: int, conn: Any = None) -> bool:
         assert self.pool is not None
