@@ -1,8 +1,10 @@
 create or replace function core.has_account(p_user_id uuid) returns boolean
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select exists (select from core.users as u where u.user_id = p_user_id)
+begin
+    return exists (select from core.users as u where u.user_id = p_user_id);
+end
 $$;
 
 comment on function core.has_account(uuid) is

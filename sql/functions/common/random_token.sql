@@ -1,11 +1,13 @@
 create or replace function core.random_token() returns text
-language sql volatile parallel safe security invoker
+language plpgsql volatile parallel safe security invoker
 set search_path = pg_catalog, pg_temp
 as $$
-select translate(
-    encode(sha256(uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())), 'base64'),
-    '+/=', '-_'
-)
+begin
+    return translate(
+        encode(sha256(uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())), 'base64'),
+        '+/=', '-_'
+    );
+end
 $$;
 
 comment on function core.random_token() is

@@ -1,10 +1,14 @@
 create or replace function core.has_provider(p_channel text, p_address text) returns boolean
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select exists (select from unnest(o.prefixes) as p (prefix) where starts_with(p_address, p.prefix))
-from core.channel_offers as o
-where o.channel = p_channel and o.offered_at > statement_timestamp() - interval '2 minutes'
+begin
+    return (
+        select exists (select from unnest(o.prefixes) as p (prefix) where starts_with(p_address, p.prefix))
+        from core.channel_offers as o
+        where o.channel = p_channel and o.offered_at > statement_timestamp() - interval '2 minutes'
+    );
+end
 $$;
 
 comment on function core.has_provider(text, text) is

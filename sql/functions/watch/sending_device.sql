@@ -1,12 +1,16 @@
 create or replace function core.sending_device(p_journey_id uuid) returns uuid
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select (e.content ->> 'device_id')::uuid
-from core.journey_events as e
-where e.journey_id = p_journey_id and e.event = 'settings' and e.reason = 'device'
-order by e.seq desc
-limit 1
+begin
+    return (
+        select (e.content ->> 'device_id')::uuid
+        from core.journey_events as e
+        where e.journey_id = p_journey_id and e.event = 'settings' and e.reason = 'device'
+        order by e.seq desc
+        limit 1
+    );
+end
 $$;
 
 comment on function core.sending_device(uuid) is
