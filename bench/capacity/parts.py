@@ -1,4 +1,4 @@
-"""The three parts of the benchmark: `limit`, `hold` and `overload`.
+"""The parts of the benchmark: `limit`, `step`, `hold` and `overload`.
 
 Each returns its measurements, ready to be stored as JSON.
 """
@@ -13,7 +13,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from bench.capacity import search
+from bench.capacity import attribution, search
 from bench.capacity.data import CITY
 from bench.capacity.session import Session, Step
 from bench.capacity.ways import ways
@@ -21,6 +21,7 @@ from bench.harness.crimes import CRIME_COLUMNS
 
 Measured = dict[str, Any]
 
+STEP_USERS = 100_000
 HOLD_SHARE = 0.7
 OVERLOAD_FACTOR = 3
 _PROBE_S = 10
@@ -60,6 +61,19 @@ async def limit(
         "data": asdict(session.contents),
         "limit": await search.find_limit(passes, first, step),
         "steps": [asdict(each) for each in sorted(steps, key=lambda each: each.users)],
+        "losses": asdict(await session.losses()),
+    }
+
+
+async def one_step(session: Session, users: int, seconds: float) -> Measured:
+    """Measure one step, and find out where PostgreSQL spends its CPU."""
+    await session.load(users)
+    before = await asyncio.to_thread(attribution.read, session.db)
+    step = await _shown(session, seconds)
+    after = await asyncio.to_thread(attribution.read, session.db)
+    return {
+        "steps": [asdict(step)],
+        **attribution.between(before, after, step.seconds, step.cores["primary"]),
         "losses": asdict(await session.losses()),
     }
 

@@ -2,6 +2,7 @@
 
 import json
 import statistics
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -42,6 +43,7 @@ def publish() -> None:
         "limit": _of_limit,
         "busy_host/limit": partial(_of_other_machine, "busy host"),
         "slower_cpu/limit": partial(_of_other_machine, "slower CPU"),
+        "step": _of_step,
         "hold": _of_hold,
         "overload": _of_overload,
     }
@@ -84,6 +86,24 @@ def _of_limit(measured: Measured) -> list[Result]:
             step["forecast_cores"],
             sum(step["cores"].values()),
         ),
+    ]
+
+
+def _of_step(measured: Measured) -> list[Result]:
+    [step] = measured["steps"]
+    name, cores = f"step of {step['users']:,} users", step["cores"]["primary"]
+    cpu = Result(f"{name}: CPU of PostgreSQL", cores, "cores")
+    if (baseline := load("baseline/step")) and baseline["machine"] == measured["machine"]:
+        [theirs] = baseline["steps"]
+        if theirs["users"] == step["users"]:
+            ratio = cores / theirs["cores"]["primary"]
+            cpu = replace(cpu, against="version 1.1", ratio=ratio, goal="<= 0.75")
+    return [
+        cpu,
+        Result(f"{name}: CPU of the server", sum(step["cores"].values()), "cores"),
+        Result(f"{name}: SOS, p99", step["calls"]["sos"]["p99_ms"], "ms", goal=f"<= {SOS_P99_MS}"),
+        Result(f"{name}: calls refused or failed", _failed(step), "calls", goal="<= 0"),
+        *_of_losses("step", measured["losses"]),
     ]
 
 

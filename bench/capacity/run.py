@@ -1,6 +1,6 @@
 """Measure how many users one server can handle.
 
-If no part is named, limit, hold and overload run in turn, which takes about an hour.
+If no part is named, limit, step, hold and overload run in turn, which takes about an hour.
 
 The data is built once and stays in --folder, which needs 25 GB. Delete the folder to rebuild it.
 """
@@ -22,6 +22,7 @@ _PARTS = {
     "data": "build the data, or migrate them to the present code",
     "forecast": "replace forecast.json with the planner's present forecast",
     "limit": "raise the users until a step fails",
+    "step": f"attribute PostgreSQL's CPU at {parts.STEP_USERS:,} users, or at --users",
     "overload": "apply three times the stored limit, then let the server recover",
     "hold": "keep 70 percent of the stored limit, with maintenance and an import",
     "publish": "write result.json and the plot from the stored measurements",
@@ -59,7 +60,7 @@ async def _search(running: Session, given: argparse.Namespace) -> parts.Measured
 async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespace) -> None:
     """Run the chosen parts without restarting the server, and save each result when it is ready."""
     code, stored = origin(), results.load("limit")
-    if stored is None and chosen and "limit" not in chosen:
+    if stored is None and given.part in ("hold", "overload"):
         raise SystemExit("the limit is not known yet: run the part `limit` first")
     most_users = stored["limit"] if stored else 0
     async with session(server) as running:
@@ -69,6 +70,9 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
                 raise SystemExit("no step passed: see the failures above")
             results.save("limit", measured, code)
             planner.feed(measured | code)
+        if "step" in chosen:
+            users = given.users[0] if given.users else parts.STEP_USERS
+            results.save("step", await parts.one_step(running, users, given.seconds), code)
         if "hold" in chosen:
             results.save("hold", await parts.hold(running, most_users, given.minutes), code)
         if "overload" in chosen:
@@ -76,7 +80,7 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
 
 
 def main() -> None:
-    """Run the chosen part. By default, run `limit`, `hold` and `overload`."""
+    """Run the chosen part. By default, run `limit`, `step`, `hold` and `overload`."""
     given = _arguments()
     if given.part != "publish":
         isolate()
@@ -88,7 +92,7 @@ def main() -> None:
     if given.part == "forecast":
         with server.running():
             forecast.write(settings().owner_conninfo)
-    chosen = [part for part in ("limit", "overload", "hold") if given.part in (None, part)]
+    chosen = [part for part in ("limit", "step", "overload", "hold") if given.part in (None, part)]
     if chosen or given.part == "data":
         uvloop.run(_measure(server, chosen, given))
     if given.part not in ("data", "forecast"):
