@@ -3,6 +3,12 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
+    -- Every call on a watch asks, and starting the query below costs more than this test.
+    if not exists (select from core.failing_addresses as f where f.user_id = p_user_id)
+        and not exists (select from core.contacts as c where c.user_id = p_user_id and c.blocked_by is not null)
+    then
+        return '[]';
+    end if;
     return (
         select coalesce(json_agg(json_build_object(
             'contact_id', w.contact_id, 'name', core.plain_name(w.name), 'channel', w.channel,

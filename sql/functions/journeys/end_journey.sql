@@ -36,8 +36,8 @@ begin
     returning j.* into v_journey;
     v_needs_code := core.end_watch(v_journey, p_has_arrived, v_code, clock_timestamp());
     -- "I am home" answers the alarm of her watch, or of an earlier one. A call for help needs an answer of its own.
-    if v_code <> 'wrong' and not exists (
-        select from core.shown_open_alerts as a where a.user_id = p_user_id and a.cause = 'sos' and not a.is_drill
+    if v_code <> 'wrong' and (
+        select bool_and(a.cause is distinct from 'sos') from core.shown_open_alerts as a where a.user_id = p_user_id and not a.is_drill
     ) then
         select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved')) into v_ended_alerts
         from core.shown_open_alerts as a

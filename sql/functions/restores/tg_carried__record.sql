@@ -6,9 +6,9 @@ declare
     v_old jsonb;
     v_new jsonb;
     v_row jsonb;
-    v_key jsonb;
+    v_column text;
+    v_key jsonb := '{}';
     v_user_id uuid;
-    v_columns text;
     v_fields jsonb;
 begin
     if tg_argv[1] = '{}' then
@@ -16,12 +16,17 @@ begin
         v_new := to_jsonb(new);
     else
         -- Convert only the columns that are needed, because PostGIS runs a query for each geometry that becomes JSON.
-        select string_agg(format('$1.%I', c), ', ') into v_columns from unnest(tg_argv[0]::text[] || tg_argv[1]::text[] || '{user_id}') as c;
-        execute format('select to_jsonb(o), to_jsonb(n) from (select %s) as o, (select %s) as n', v_columns, replace(v_columns, '$1', '$2'))
-        into v_old, v_new using old, new;
+        execute format(
+            'select $2.user_id, to_jsonb(n) from (select $1.user_id, $1.%s) as n',
+            array_to_string(tg_argv[0]::text[] || tg_argv[1]::text[], ', $1.')
+        ) into v_user_id, v_new using new, old;
+        v_old := v_new || jsonb_build_object('user_id', v_user_id);
+        v_fields := v_new - tg_argv[0]::text[] - 'user_id';
     end if;
     v_row := coalesce(v_old, v_new);
-    v_key := (select jsonb_object_agg(k, v_row -> k) from unnest(tg_argv[0]::text[]) as k);
+    foreach v_column in array tg_argv[0]::text[] loop
+        v_key := v_key || jsonb_build_object(v_column, v_row -> v_column);
+    end loop;
     v_user_id := v_row ->> 'user_id';
     -- An alarm must not fail because the record has been dropped.
     if current_setting('saferoute.records', true) = 'off' or v_user_id = core.self_test_user() or to_regclass('core.decisions') is null then
@@ -44,9 +49,9 @@ begin
         -- The JSON form of a geometry rounds its coordinates.
         execute format('select %s from (select $1.*) as t', core.row_as_json(tg_relid)) into v_new using new;
     end if;
-    select jsonb_object_agg(f.key, f.value) into v_fields
-    from jsonb_each(v_new) as f
-    where case when tg_argv[1] = '{}' then f.value is distinct from v_old -> f.key else f.key = any(tg_argv[1]::text[]) end;
+    if v_fields is null then
+        select jsonb_object_agg(f.key, f.value) into v_fields from jsonb_each(v_new) as f where f.value is distinct from v_old -> f.key;
+    end if;
     perform core.store_decision(
         tg_table_name, v_key, v_user_id, case tg_op when 'INSERT' then 'add' when 'UPDATE' then 'change' else 'remove' end, v_fields
     );
