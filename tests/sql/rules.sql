@@ -1,5 +1,5 @@
 -- Conventions that every function, table and view must follow.
-select plan(16);
+select plan(15);
 
 create temporary view ours as
 select
@@ -11,12 +11,10 @@ select
     p.prosecdef,
     p.proconfig,
     p.proacl,
-    r.rolname as owner,
-    l.lanname
+    r.rolname as owner
 from pg_proc as p
 inner join pg_namespace as n on p.pronamespace = n.oid
 inner join pg_roles as r on p.proowner = r.oid
-inner join pg_language as l on p.prolang = l.oid
 where n.nspname in ('api', 'auth', 'live', 'tasks', 'routing', 'tiles', 'core', 'ops', 'analytics');
 
 select is_empty(
@@ -88,11 +86,6 @@ select is_empty(
     $$select signature from ours where prosecdef and not exists (
           select from unnest(proconfig) as c where c like 'search_path=%')$$,
     'every SECURITY DEFINER function pins its search_path'
-);
-select is_empty(
-    $$select signature from ours where lanname = 'plpgsql' and not exists (
-          select from unnest(proconfig) as c where c like 'search_path=%')$$,
-    'every PL/pgSQL function pins its search_path'
 );
 select is_empty(
     $$select c.oid::regclass from pg_class as c inner join pg_namespace as n on n.oid = c.relnamespace

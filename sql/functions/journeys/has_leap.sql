@@ -1,6 +1,5 @@
 create or replace function core.has_leap(p_place geometry, p_at timestamptz, p_points core.journey_points[]) returns boolean
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_point core.journey_points;

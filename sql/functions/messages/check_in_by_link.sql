@@ -21,10 +21,10 @@ begin
         when 'ok' then
             v_result := core.answer_warning(v_link);
         when 'more_time' then
-            perform core.extend_watch(v_link.user_id, w.journey_id, greatest(w.expected_at, now() + interval '15 minutes'), clock_timestamp())
-            from core.watches as w
-            where w.journey_id = v_link.journey_id and w.state <> 'ended' and (w.expected_at is not null or w.reason = 'at_destination');
-            v_result := core.answer_warning(v_link);
+            v_result := core.answer_warning(v_link, p_expected_at => (
+                select greatest(w.expected_at, now() + interval '15 minutes') from core.watches as w
+                where w.journey_id = v_link.journey_id and (w.expected_at is not null or w.reason = 'at_destination')
+            ));
         when 'home' then
             v_answer := core.end_walk_by_link(v_link, p_code, p_as_of);
             -- If that was the duress code, the first message to her contacts must already say where she is.

@@ -1,4 +1,4 @@
-create or replace function core.notify_contacts_of_walk_end(p_watch core.watches, p_template text, p_now timestamptz) returns void
+create or replace function core.notify_contacts_of_walk_end(p_watch core.watches, p_template text, p_now timestamptz) returns text
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -9,7 +9,7 @@ begin
         -- Watches that end together send one message.
         select from core.watches as w where w.user_id = p_watch.user_id and w.journey_id <> p_watch.journey_id and w.ended_at = p_now and w.tell_arrival
     )) then
-        return;
+        return null;
     end if;
     select bool_or(core.enqueue_message(
         p_watch.user_id, c.channel, c.address, p_template, c.language,
@@ -22,13 +22,10 @@ begin
         case when core.is_reassuring(p_template) then 'arrivals' else 'warnings' end
     ) = 'queued') into v_is_told
     from core.alert_contacts(p_watch.user_id) as c;
-    if v_is_told then
-        update core.watches as w set told = case p_template when 'walk_ended' then 'ended_away' else p_template end
-        where w.journey_id = p_watch.journey_id;
-    end if;
+    return case when v_is_told then case p_template when 'walk_ended' then 'ended_away' else p_template end end;
 end
 $$;
 
 comment on function core.notify_contacts_of_walk_end(core.watches, text, timestamptz) is
-'Tells a walker''s contacts by SMS or e-mail how the walk has ended, and records that in the watch. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also tasks.claim_message).';
+'Tells a walker''s contacts by SMS or e-mail how the walk has ended, and returns the value for core.watches.told. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also tasks.claim_message).';
 grant execute on function core.notify_contacts_of_walk_end(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

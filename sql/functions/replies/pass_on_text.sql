@@ -3,6 +3,8 @@ returns void
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_watch core.watches;
 begin
     p_text := btrim(left(p_text, 1000));
     -- She may answer our request for her code by SMS, and her contacts must not read it.
@@ -13,11 +15,14 @@ begin
         p_text := regexp_replace(p_text, '[0-9]{4,}', '****', 'g');
     end if;
 
-    perform core.note_journey_event(
-        w, 'reply', null, null, jsonb_build_object('text', p_text), coalesce(p_at, clock_timestamp())
-    )
-    from core.watches as w
-    where w.journey_id = p_journey_id and w.state <> 'ended' and p_text <> '';
+    select w.* into v_watch from core.watches as w
+    where w.journey_id = p_journey_id and w.state <> 'ended' and p_text <> ''
+    for no key update;
+    if found then
+        perform core.store_watch(core.note_journey_event(
+            v_watch, 'reply', null, null, jsonb_build_object('text', p_text), coalesce(p_at, clock_timestamp())
+        ));
+    end if;
     perform core.apply_alert_event(a, 'wrote', 'walker', jsonb_build_object('message', p_text, 'pressed_at', p_at))
     from core.alerts as a
     where a.user_id = p_user_id and a.ended_at is null and not a.is_drill and p_text <> ''

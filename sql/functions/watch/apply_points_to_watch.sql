@@ -2,7 +2,6 @@ create or replace function core.apply_points_to_watch(
     p_watch core.watches, p_geofences core.geofences[], p_points core.journey_points[], p_now timestamptz
 ) returns core.watches
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_points core.journey_points [] := p_points;
@@ -19,7 +18,7 @@ begin
                 and p.recorded_at >= (select min(t.starts_at) from core.twin_watches(p_watch) as t)
         );
     end if;
-    v_points := core.flag_implausible_points(p_watch, v_points);
+    v_points := core.flag_implausible_points(p_watch.last_position, p_watch.located_at, v_points);
     v_followed := core.follow_points(p_watch, v_points);
     v_watch := v_followed.watch;
     v_watch.heard_at := p_points[cardinality(p_points)].recorded_at;
@@ -43,7 +42,6 @@ begin
     end if;
     if v_followed.has_arrived and not core.shows_open_alert(v_watch.user_id, null) then
         -- An arrival would close the walk's share links and make apps stop sending, so an open alert holds it back.
-        perform core.store_watches(array[v_watch]);
         return core.arrive(v_watch, p_now);
     end if;
     if coalesce(abs(extract(epoch from v_watch.eta - v_watch.told_eta)) > 120, v_watch.told_eta is null and v_watch.eta is not null)
@@ -55,6 +53,6 @@ end
 $$;
 
 comment on function core.apply_points_to_watch(core.watches, core.geofences[], core.journey_points[], timestamptz) is
-'Applies new positions, in order, to a watch that the caller has locked, and returns the updated watch, which the caller must store. It ends the watch if the walker has arrived. Watchers are notified if the estimated arrival has moved by more than two minutes.';
+'Applies new positions, in order, to a watch that the caller has locked, and returns the updated watch, which the caller must store. It ends and stores the watch if the walker has arrived. Watchers are notified if the estimated arrival has moved by more than two minutes.';
 grant execute on function core.apply_points_to_watch(core.watches, core.geofences[], core.journey_points[], timestamptz)
 to saferoute_tasks;

@@ -2,7 +2,6 @@ create or replace function core.check_expected_at(
     p_expected_at timestamptz, p_starts_at timestamptz, p_now timestamptz
 ) returns void
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     if not coalesce(

@@ -2,7 +2,6 @@ create or replace function core.check_watch_settings(
     p_old core.watches, p_watch core.watches, p_now timestamptz
 ) returns void
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_problem text;

@@ -11,9 +11,9 @@ begin
         perform core.fail('SR018', 'device_id must not be null.');
     end if;
     if p_device_id is distinct from core.sending_device(p_journey_id) then
-        v_watch := core.note_journey_event(
+        v_watch := core.store_watch(core.note_journey_event(
             v_watch, 'settings', null, 'device', jsonb_build_object('device_id', p_device_id), p_now
-        );
+        ));
     end if;
     return core.watch_summary(v_watch);
 end

@@ -2,7 +2,6 @@ create or replace function core.cross_geofence(
     p_geofence core.geofences, p_points core.journey_points[], out geofence core.geofences, out crossings jsonb[]
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_point core.journey_points;

@@ -2,7 +2,6 @@ create or replace function core.cross_geofences(
     p_watch core.watches, p_geofences core.geofences[], p_points core.journey_points[], p_now timestamptz
 ) returns core.watches
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_before core.geofences;

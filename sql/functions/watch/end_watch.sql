@@ -37,7 +37,7 @@ begin
         when v_is_far then 'ended_elsewhere'
         else 'arrived'
     end;
-    perform core.apply_watch_event(v_watch, v_event, p_now);
+    perform core.store_watch((core.with_watch_event(v_watch, v_event, p_now)).watch);
     if coalesce(p_has_arrived, v_is_there) and v_event <> 'ended_without_code' and v_watch.state not in ('planned', 'ended') then
         perform core.apply_watch_event(t, v_event, p_now) from core.twin_watches(v_watch) as t
         where t.starts_at <= p_journey.ended_at + core.clock_tolerance();

@@ -10,17 +10,7 @@ begin
     if p_expected_at is not distinct from v_watch.expected_at then
         return core.watch_summary(v_watch);
     end if;
-    perform core.check_expected_at(p_expected_at, v_watch.starts_at, p_now);
-    update core.watches as w set
-        expected_at = p_expected_at,
-        -- A walker who answers "Are you home?" with a new arrival time is not home, so the watch continues.
-        arriving_since = case when w.reason is distinct from 'at_destination' then w.arriving_since end,
-        stop_m = case when w.reason is distinct from 'at_destination' then w.stop_m end,
-        checked_in_at = case when w.reason = 'at_destination' then p_now else w.checked_in_at end
-    where w.journey_id = p_journey_id
-    returning w.* into v_watch;
-    v_watch := core.note_journey_event(v_watch, 'eta', null, 'extended', null, p_now);
-    return core.watch_summary(core.settle_watch(v_watch, 'extended', p_now));
+    return core.watch_summary(core.store_watch(core.with_expected_at(v_watch, p_expected_at, p_now)));
 end
 $$;
 

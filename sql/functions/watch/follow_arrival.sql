@@ -2,7 +2,6 @@ create or replace function core.follow_arrival(
     p_watch core.watches, p_at_m geometry, p_point core.journey_points, out watch core.watches, out has_arrived boolean
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     c_door constant float8 := 50; -- Within this many metres, the walker is at the destination.
@@ -18,6 +17,8 @@ declare
     v_step geometry;
     v_reach_m float8;
     v_is_approach boolean;
+    v_from geometry;
+    v_from_at timestamptz := p_watch.located_at;
     v_moved_m constant float8 := st_distance(p_watch.stop_m, p_at_m);
 begin
     watch := p_watch;
@@ -66,9 +67,13 @@ begin
         and (watch.arriving_since is not null or coalesce(v_outside_m = 0, watch.door_m is null) or not core.is_cut_off(watch, p_at_m, v_accuracy_m))
     then
         -- She must have come at a pace like her own. A position that has jumped here counts only once she walks on or stays.
+        -- Variables keep the test a simple expression. As a query, it would be planned again for each position.
+        v_from := coalesce(watch.last_position, st_transform(p_watch.start_m, 4326));
+        if v_from_at is null then
+            select j.started_at into v_from_at from core.journeys as j where j.journey_id = watch.journey_id;
+        end if;
         v_is_approach := coalesce(v_moved_m > 15, not core.is_leap(
-            coalesce(watch.last_position, st_transform(p_watch.start_m, 4326)),
-            coalesce(watch.located_at, (select j.started_at from core.journeys as j where j.journey_id = watch.journey_id)),
+            v_from, v_from_at,
             p_point.geom, p_point.recorded_at, greatest(case when watch.is_riding then 15 else 2.5 end, 2 * watch.pace_mps)
         ), true);
         -- Indoors, positions scatter. At the end of her route that is likelier than that she walks on.

@@ -2,11 +2,11 @@ create or replace function core.follow_points(
     p_watch core.watches, p_points core.journey_points[], out watch core.watches, out has_arrived boolean
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_point core.journey_points;
     v_quality text;
+    v_needs_close_look boolean;
     v_at_m geometry;
     v_located_m geometry;
     v_away_m float8;
@@ -20,67 +20,70 @@ declare
 begin
     watch := p_watch;
     has_arrived := false;
+    v_point := p_points[cardinality(p_points)];
+    if core.position_quality(v_point.accuracy_m) <> 'invalid' then
+        v_at_m := st_transform(v_point.geom, st_srid(watch.destination_m));
+    end if;
+    v_needs_close_look := core.is_on_course(watch, v_at_m, v_point.accuracy_m) is not true;
+    watch.heard_at := coalesce(v_point.recorded_at, watch.heard_at);
     foreach v_point in array p_points loop
-        watch.heard_at := v_point.recorded_at;
         watch.battery_pct := core.battery_charge(v_point.battery_pct, watch.battery_pct);
         v_quality := core.position_quality(v_point.accuracy_m);
         continue when v_quality = 'invalid';
 
-        if watch.destination_m is not null then
-            v_at_m := st_transform(v_point.geom, st_srid(watch.destination_m));
-            -- Skip core.follow_arrival while the walker has left the start but is not yet near the destination. It
-            -- would change nothing there, and each call copies the whole watch row. Distances to boxes are cheap.
-            if coalesce(watch.start_m, watch.checkpoints_m, watch.stop_m) is not null or watch.arriving_since is not null or watch.last_leg is not null
-                or least(st_distance(watch.destination_m, v_at_m), watch.door_m <#> v_at_m, watch.building_m <#> v_at_m) <= 100
-            then
-                v_arrival := core.follow_arrival(watch, v_at_m, v_point);
-                watch := v_arrival.watch;
-                has_arrived := v_arrival.has_arrived or (has_arrived and watch.arriving_since is not null);
+        if v_needs_close_look then
+            if watch.destination_m is not null then
+                v_at_m := st_transform(v_point.geom, st_srid(watch.destination_m));
+                if core.may_be_arriving(watch, v_at_m, 0) then
+                    v_arrival := core.follow_arrival(watch, v_at_m, v_point);
+                    watch := v_arrival.watch;
+                    has_arrived := v_arrival.has_arrived or (has_arrived and watch.arriving_since is not null);
+                end if;
             end if;
-        end if;
 
-        if watch.is_riding then
-            -- A ride is off course by the distance that it has lost. One-way streets, bridges and ring roads cost some.
-            watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
-            v_away_m := st_distance(watch.destination_m, v_at_m) - watch.nearest_m;
-            v_allowed_m := greatest(1000, watch.nearest_m / 10);
-        else
-            v_away_m := st_distance(watch.route_m, v_at_m);
-        end if;
-        -- A route may begin or end up to 300 m from what she asked for, and she has to walk the rest.
-        if v_away_m > v_allowed_m * 0.8 and not watch.is_riding then
-            foreach v_gap in array array[
-                st_makeline(watch.start_m, st_startpoint(watch.route_m)), st_makeline(st_endpoint(watch.route_m), watch.destination_m)
-            ] loop
-                v_away_m := least(v_away_m, case when st_length(v_gap) <= 300 then st_distance(v_gap, v_at_m) end);
-            end loop;
-            if st_distance(watch.building_m, v_at_m) = 0 then
-                -- A position that may have drifted in from outside neither begins nor ends a deviation.
-                v_away_m := case when core.is_indoors(watch, v_at_m, v_point.accuracy_m) then 0 end;
-            end if;
-        end if;
-        if v_away_m - coalesce(v_point.accuracy_m, 0) > v_allowed_m then
-            watch.off_route_points := watch.off_route_points + 1;
-            watch.off_route_since := coalesce(watch.off_route_since, v_point.recorded_at);
-            if watch.is_straying_known then
-                -- Her "I'm OK" does not cover being taken further and further from her destination.
+            if watch.is_riding then
+                -- A ride is off course by the distance that it has lost. One-way streets, bridges and ring roads cost some.
                 watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
-                watch.is_straying_known := st_distance(watch.destination_m, v_at_m) - coalesce(v_point.accuracy_m, 0) <= watch.nearest_m + 500;
+                v_away_m := st_distance(watch.destination_m, v_at_m) - watch.nearest_m;
+                v_allowed_m := greatest(1000, watch.nearest_m / 10);
+            else
+                v_away_m := st_distance(watch.route_m, v_at_m);
             end if;
-            if watch.off_route_points >= 3 and not watch.is_straying_known
-                and v_point.recorded_at >= watch.off_route_since + interval '30 seconds'
+            -- A route may begin or end up to 300 m from what she asked for, and she has to walk the rest.
+            if v_away_m > v_allowed_m * 0.8 and not watch.is_riding then
+                foreach v_gap in array array[
+                    st_makeline(watch.start_m, st_startpoint(watch.route_m)), st_makeline(st_endpoint(watch.route_m), watch.destination_m)
+                ] loop
+                    v_away_m := least(v_away_m, case when st_length(v_gap) <= 300 then st_distance(v_gap, v_at_m) end);
+                end loop;
+                if st_distance(watch.building_m, v_at_m) = 0 then
+                    -- A position that may have drifted in from outside neither begins nor ends a deviation.
+                    v_away_m := case when core.is_indoors(watch, v_at_m, v_point.accuracy_m) then 0 end;
+                end if;
+            end if;
+            if v_away_m - coalesce(v_point.accuracy_m, 0) > v_allowed_m then
+                watch.off_route_points := watch.off_route_points + 1;
+                watch.off_route_since := coalesce(watch.off_route_since, v_point.recorded_at);
+                if watch.is_straying_known then
+                    -- Her "I'm OK" does not cover being taken further and further from her destination.
+                    watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
+                    watch.is_straying_known := st_distance(watch.destination_m, v_at_m) - coalesce(v_point.accuracy_m, 0) <= watch.nearest_m + 500;
+                end if;
+                if watch.off_route_points >= 3 and not watch.is_straying_known
+                    and v_point.recorded_at >= watch.off_route_since + interval '30 seconds'
+                then
+                    watch.strayed_at := coalesce(watch.strayed_at, v_point.recorded_at);
+                end if;
+            -- Check whether the walker is back on the route. Subtract the position's accuracy from its distance to the
+            -- route only if the position is rated "good". Otherwise an inaccurate position could end a real deviation.
+            elsif v_quality <> 'useless'
+                and v_away_m - (case when v_quality = 'good' then coalesce(v_point.accuracy_m, 0) else 0 end) <= v_allowed_m * 0.8
             then
-                watch.strayed_at := coalesce(watch.strayed_at, v_point.recorded_at);
+                watch.off_route_points := 0;
+                watch.off_route_since := null;
+                watch.strayed_at := null;
+                watch.is_straying_known := false;
             end if;
-        -- Check whether the walker is back on the route. Subtract the position's accuracy from its distance to the
-        -- route only if the position is rated "good". Otherwise an inaccurate position could end a real deviation.
-        elsif v_quality <> 'useless'
-            and v_away_m - (case when v_quality = 'good' then coalesce(v_point.accuracy_m, 0) else 0 end) <= v_allowed_m * 0.8
-        then
-            watch.off_route_points := 0;
-            watch.off_route_since := null;
-            watch.strayed_at := null;
-            watch.is_straying_known := false;
         end if;
 
         continue when v_quality = 'useless';

@@ -2,7 +2,6 @@ create or replace function core.is_far_from(
     p_point core.journey_points, p_destination geometry, p_now timestamptz, p_is_riding boolean
 ) returns boolean
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return coalesce(

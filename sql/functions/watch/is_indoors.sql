@@ -1,6 +1,5 @@
 create or replace function core.is_indoors(p_watch core.watches, p_at_m geometry, p_accuracy_m real) returns boolean
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return st_distance(st_boundary(p_watch.building_m), p_at_m) > case

@@ -1,6 +1,5 @@
 create or replace function core.last_leg(p_route_m geometry, p_destination_m geometry) returns real
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_steps constant integer := least(greatest(ceil(st_length(p_route_m) / 20), 2), 2000);

@@ -1,6 +1,5 @@
 create or replace function core.nearest_goal(p_watch core.watches, p_position geometry) returns geometry
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     if p_watch.door_m is null and p_watch.building_m is null then

@@ -1,6 +1,5 @@
 create or replace function core.next_concern(p_watch core.watches, out cause text, out due_at timestamptz)
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_known_at constant timestamptz := greatest(p_watch.checked_in_at, p_watch.starts_at);
@@ -33,7 +32,7 @@ begin
     if not coalesce(p_watch.heard_at >= v_unlocated, false) then
         v_unlocated := null;
     end if;
-    -- Use plain PL/pgSQL expressions for speed. core.sweep_journeys runs this function twice per journey, and as a
+    -- Use plain PL/pgSQL expressions for speed. core.sweep_journeys runs this function for every journey, and as a
     -- query it took 45 microseconds.
     due_at := case
         when p_watch.excused_until is null then least(v_check_in, v_overdue, v_silence, v_unlocated, v_stopped, p_watch.strayed_at, p_watch.crossed_at)

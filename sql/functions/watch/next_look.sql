@@ -3,12 +3,7 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    c_every constant interval := '15 seconds';
-    -- A watch that has missed a sweep keeps its old rhythm. Otherwise all watches that became due during an outage would
-    -- be due together from then on.
-    v_soon constant timestamptz := c_every + case
-        when p_watch.next_look_at < p_now - interval '3 seconds' then date_bin(c_every, p_now, p_watch.next_look_at) else p_now
-    end;
+    v_soon constant timestamptz := core.next_regular_look(p_watch.next_look_at, p_now);
     v_concern record;
     v_warning_at timestamptz;
     v_due_at timestamptz;

@@ -2,7 +2,6 @@ create or replace function core.note_journey_event(
     p_watch core.watches, p_event text, p_from_state text, p_reason text, p_content jsonb, p_at timestamptz
 ) returns core.watches
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_event core.journey_events;
@@ -25,13 +24,11 @@ begin
             perform core.publish('journey:' || p_watch.journey_id, core.state_message(v_event));
         end if;
     end if;
-    update core.watches as w set last_seq = p_watch.last_seq, told_eta = p_watch.told_eta
-    where w.journey_id = p_watch.journey_id;
     return p_watch;
 end
 $$;
 
 comment on function core.note_journey_event(core.watches, text, text, text, jsonb, timestamptz) is
-'Adds an event to a watched walk, whose watch the caller has locked, and returns the updated watch. Changes of state and estimated arrival are published to watchers.';
+'Adds an event to a watched walk, whose watch the caller has locked, and returns the updated watch, which the caller must store. Changes of state and estimated arrival are published to watchers.';
 grant execute on function core.note_journey_event(core.watches, text, text, text, jsonb, timestamptz)
 to saferoute_api, saferoute_tasks;

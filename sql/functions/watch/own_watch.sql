@@ -1,6 +1,5 @@
 create or replace function core.own_watch(p_user_id uuid, p_journey_id uuid) returns core.watches
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_watch core.watches;

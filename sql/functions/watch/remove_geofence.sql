@@ -10,12 +10,8 @@ begin
     perform ops.record_revocation(
         'geofences', jsonb_build_object('journey_id', p_journey_id, 'geofence_id', p_geofence_id, 'user_id', p_user_id)
     );
-    update core.watches as w set crossed_at = (
-        select min(g.crossed_at) from core.geofences as g where g.journey_id = p_journey_id
-    )
-    where w.journey_id = p_journey_id
-    returning w.* into v_watch;
-    return core.geofences_of(core.settle_watch(v_watch, 'settings', clock_timestamp()));
+    v_watch.crossed_at := (select min(g.crossed_at) from core.geofences as g where g.journey_id = p_journey_id);
+    return core.geofences_of(core.store_watch(core.settle_watch(v_watch, 'settings', clock_timestamp())));
 end
 $$;
 

@@ -13,23 +13,20 @@ begin
         return core.extend_watch(p_user_id, p_journey_id, p_expected_at, p_now);
     end if;
     -- If the call arrives after its deadline, its check-in must not excuse that deadline.
-    perform core.clear_concerns(v_watch, least(p_now, p_expected_at - interval '1 second'));
+    v_watch := core.clear_concerns(v_watch, least(p_now, p_expected_at - interval '1 second'));
     v_point := core.last_position(p_user_id, p_journey_id);
-    update core.watches as w set
-        is_riding = true,
-        nearest_m = core.metres_apart(v_point.geom, st_transform(w.destination_m, 4326)) + greatest(v_point.accuracy_m, 0),
-        off_route_since = null,
-        off_route_points = 0,
-        is_straying_known = false,
-        -- A vehicle does not follow the rest of the route, so that must not hold back the arrival.
-        checkpoints_m = null,
-        last_leg = null,
-        eta = null
-    where w.journey_id = p_journey_id
-    returning w.* into v_watch;
-    perform core.note_journey_event(v_watch, 'eta', null, 'ride', null, p_now);
-    perform core.extend_watch(p_user_id, p_journey_id, p_expected_at, p_now);
-    return core.watch_summary(core.settle_watch(core.own_watch(p_user_id, p_journey_id), 'ride', p_now));
+    v_watch.is_riding := true;
+    v_watch.nearest_m := core.metres_apart(v_point.geom, st_transform(v_watch.destination_m, 4326)) + greatest(v_point.accuracy_m, 0);
+    v_watch.off_route_since := null;
+    v_watch.off_route_points := 0;
+    v_watch.is_straying_known := false;
+    -- A vehicle does not follow the rest of the route, so that must not hold back the arrival.
+    v_watch.checkpoints_m := null;
+    v_watch.last_leg := null;
+    v_watch.eta := null;
+    v_watch := core.note_journey_event(v_watch, 'eta', null, 'ride', null, p_now);
+    v_watch := core.with_expected_at(v_watch, p_expected_at, p_now);
+    return core.watch_summary(core.store_watch(core.settle_watch(v_watch, 'ride', p_now)));
 end
 $$;
 

@@ -15,16 +15,15 @@ begin
     if v_note is not distinct from v_watch.note then
         return core.watch_summary(v_watch);
     end if;
-    update core.watches as w set
-        note = v_note,
+    if v_is_kept and v_watch.note is not null and v_watch.note <> all(coalesce(v_watch.kept_notes, '{}')) then
         -- Keep the first ten, so that a flood of notes cannot push out hers.
-        kept_notes = case when v_is_kept and w.note <> all(coalesce(w.kept_notes, '{}')) and w.note is not null
-            then (w.kept_notes || w.note)[:10] else w.kept_notes end
-    where w.journey_id = p_journey_id
-    returning w.* into v_watch;
+        v_watch.kept_notes := (v_watch.kept_notes || v_watch.note)[:10];
+    end if;
+    v_watch.note := v_note;
+    v_watch := core.store_watch(core.note_journey_event(v_watch, 'settings', null, 'note', null, p_now));
     update core.alerts as a set kept_facts = core.with_walk_notes(a.kept_facts, to_jsonb(v_watch.kept_notes || v_note))
     where a.user_id = p_user_id and a.ended_at is null;
-    return core.watch_summary(core.note_journey_event(v_watch, 'settings', null, 'note', null, p_now));
+    return core.watch_summary(v_watch);
 end
 $$;
 

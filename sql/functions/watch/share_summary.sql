@@ -1,6 +1,5 @@
 create or replace function core.share_summary(p_share core.journey_shares) returns json
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return json_build_object(

@@ -2,7 +2,6 @@ create or replace function core.step_watch(
     p_watch core.watches, p_now timestamptz, out watch core.watches, out warning text
 )
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_stage constant text := core.watch_stage(p_watch);
@@ -61,10 +60,12 @@ begin
         v_event := 'given_up';
     end if;
     if v_event is not null then
-        perform core.store_watches(array[watch]);
-        v_applied := core.apply_watch_event(watch, v_event, p_now, case when v_event in ('concern', 'grace_over', 'silent_grace_over') then v_concern end);
+        v_applied := core.with_watch_event(watch, v_event, p_now, case when v_event in ('concern', 'grace_over', 'silent_grace_over') then v_concern end);
         watch := v_applied.watch;
         warning := v_applied.warning;
+        if watch.state = 'ended' then
+            watch := core.store_watch(watch);
+        end if;
         if watch.reason = 'last_seen_at_destination' then
             perform core.apply_watch_event(t, 'seen_on_other_walk', p_now) from core.twin_watches(watch) as t
             where t.arriving_since is not null or coalesce(t.located_at <= watch.located_at, true);
@@ -74,5 +75,5 @@ end
 $$;
 
 comment on function core.step_watch(core.watches, timestamptz) is
-'Finds the event that time has brought for a watch, if any, and applies it. The caller must have locked the walker. Taking one step at a time gives the walker the full grace period after each warning, even if core.sweep_journeys runs late. Returns the result of core.apply_watch_event.';
+'Finds the event that time has brought for a watch, if any, and applies it. The caller must have locked the walker. Taking one step at a time gives the walker the full grace period after each warning, even if core.sweep_journeys runs late. Returns the result of core.with_watch_event. The caller must store the watch, unless it has ended.';
 grant execute on function core.step_watch(core.watches, timestamptz) to saferoute_tasks;

@@ -34,5 +34,5 @@ end
 $$;
 
 comment on function core.store_watches(core.watches[]) is
-'Stores what a sweep has learned about watches that it has locked. Starting the statement costs several times as much as one more row, so a sweep stores its whole batch at once. A single watch is stored only before core.apply_watch_event, which reads the row again.';
+'Stores what a sweep has learned about watches that it has locked. Starting the statement costs several times as much as one more row, so a sweep stores its whole batch at once. A watch that has had an event needs core.store_watch instead.';
 grant execute on function core.store_watches(core.watches[]) to saferoute_tasks;

@@ -5,13 +5,16 @@ as $$
 declare
     c_most_points constant integer := 1000;
     v_now constant timestamptz := coalesce(p_now, clock_timestamp());
-    v_claimed constant core.watches [] := array(select w from core.claim_watches(v_now, p_limit) as w);
+    v_claimed core.watches [];
     v_journey_ids uuid [];
     v_heard_at timestamptz [];
     v_is_more boolean;
     v_due record;
     v_watch core.watches;
+    v_last_seq bigint;
+    v_soon timestamptz;
     v_stepped record;
+    v_has_event boolean;
     v_checked core.watches [] := '{}';
     v_warnings core.inbox_entries [] := '{}';
     v_arrived uuid [] := '{}';
@@ -19,25 +22,34 @@ declare
     v_failed integer := 0;
 begin
     select
-        array_agg(w.journey_id) filter (where w.state <> 'planned'),
-        array_agg(w.heard_at) filter (where w.state <> 'planned'),
+        coalesce(array_agg(w), '{}'), array_agg(w.journey_id),
+        -- The positions of a planned watch are not read yet.
+        array_agg(case w.state when 'planned' then 'infinity' else w.heard_at end),
         count(*) filter (where not core.stays_due(w.failed_at, w.is_alarm_due)) >= greatest(p_limit, 1)
-    into v_journey_ids, v_heard_at, v_is_more
-    from unnest(v_claimed) as w;
+    into v_claimed, v_journey_ids, v_heard_at, v_is_more
+    from core.claim_watches(v_now, p_limit) as w;
+    -- A watch's row is wide, so it stays out of this query, each step of which would copy it.
     for v_due in
-        select
-            w as watch,
-            (select array_agg(g order by g.geofence_id) from core.geofences as g where g.journey_id = w.journey_id) as geofences,
-            n.points
-        from unnest(v_claimed) as w
+        select w.nth::integer, f.geofences, n.points
+        from unnest(v_journey_ids) with ordinality as w (journey_id, nth)
         left join core.unseen_points(v_journey_ids, v_heard_at, v_now, c_most_points) as n on w.journey_id = n.journey_id
+        left join (
+            select g.journey_id, array_agg(g order by g.geofence_id) as geofences from core.geofences as g
+            where g.journey_id = any(v_journey_ids)
+            group by g.journey_id
+        ) as f on w.journey_id = f.journey_id
     loop
+        v_watch := v_claimed[v_due.nth];
+        v_last_seq := v_watch.last_seq;
         -- An arrival may have ended her other watches since they were read. The next sweep checks those that are left.
-        continue when (v_due.watch).user_id = any(v_arrived);
+        continue when v_watch.user_id = any(v_arrived);
         -- Most checks write nothing in this block, so its subtransaction is cheap.
         begin
-            v_watch := v_due.watch;
-            v_watch.failed_at := null;
+            -- An unchanged row is cheaper to pass on.
+            if v_watch.failed_at is not null then
+                v_watch.failed_at := null;
+            end if;
+            v_soon := core.next_regular_look(v_watch.next_look_at, v_now);
             -- If the checks have stood still, her answer could not reach us either. She gets a minute, but only once, so
             -- that slow workers cannot put the alarm off for ever. A caller who passes p_now skips time on purpose.
             if p_now is null and v_watch.next_look_at < v_now - interval '1 minute'
@@ -52,6 +64,8 @@ begin
                 -- More positions are waiting. Read them at once, and do not judge the walk by the older ones.
                 v_watch.next_look_at := v_now;
                 v_is_more := true;
+            elsif core.has_nothing_due(v_watch, v_soon) then
+                v_watch.next_look_at := v_soon;
             elsif v_watch.state <> 'ended' then
                 v_stepped := core.step_watch(v_watch, v_now);
                 v_watch := v_stepped.watch;
@@ -60,6 +74,11 @@ begin
                     v_warnings := v_warnings || core.walker_warning(v_watch, v_stepped.warning, v_now);
                 end if;
             end if;
+            -- Store an event at once, because the check of her next watch may read this one, or end it.
+            v_has_event := v_watch.last_seq <> v_last_seq or v_watch.is_alarm_due;
+            if v_has_event and v_watch.state <> 'ended' then
+                perform core.store_watch(v_watch);
+            end if;
         exception
             -- These classes of errors can come from one walk's data; SR000 is the class of core.fail. Other errors,
             -- such as a full disk or a cancelled statement, concern the whole sweep.
@@ -67,20 +86,24 @@ begin
                 or program_limit_exceeded or object_not_in_prerequisite_state or syntax_error_or_access_rule_violation
                 or feature_not_supported or sql_routine_exception or internal_error or sqlstate 'SR000'
             then
-                v_watch := v_due.watch;
+                v_watch := v_claimed[v_due.nth];
                 if v_watch.failed_at is null or v_watch.failed_at < date_trunc('minute', v_now) then
                     raise warning 'Could not check the watch of journey %, so it cannot raise an alarm. Will retry. %: %',
                         v_watch.journey_id, sqlstate, sqlerrm;
                 end if;
                 v_watch.failed_at := v_now;
                 v_failed := v_failed + 1;
+                v_has_event := false;
         end;
-        if v_watch.state <> 'ended' then
+        if not v_has_event then
+            -- The route is most of the row, and core.store_watches would only copy it around.
+            v_watch.route := null;
+            v_watch.route_m := null;
             v_checked := array_append(v_checked, v_watch);
-        elsif v_watch.reason not in ('given_up', 'alert_closed') then
+        elsif v_watch.state = 'ended' and v_watch.reason not in ('given_up', 'alert_closed') then
             v_arrived := v_arrived || v_watch.user_id;
         end if;
-        v_changed := v_changed + (v_watch.last_seq <> (v_due.watch).last_seq)::integer;
+        v_changed := v_changed + (v_watch.last_seq <> v_last_seq)::integer;
     end loop;
     perform core.store_watches(v_checked);
     if p_now is null and not v_is_more then

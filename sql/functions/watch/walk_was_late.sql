@@ -1,6 +1,5 @@
 create or replace function core.walk_was_late(p_watch core.watches) returns boolean
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return p_watch.was_late or exists (select from core.twin_watches(p_watch) as t where t.was_late);

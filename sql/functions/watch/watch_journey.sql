@@ -20,6 +20,7 @@ declare
     v_journey core.journeys;
     v_old core.watches;
     v_new core.watches;
+    v_is_first boolean;
 begin
     perform core.lock_walker(p_user_id);
     v_journey := core.own_journey(p_user_id, p_journey_id);
@@ -30,10 +31,15 @@ begin
     if p_starts_at between p_now - interval '24 hours' and p_now - interval '10 minutes' then
         p_starts_at := p_now;
     end if;
-    insert into core.watches (journey_id, user_id, state, state_since, starts_at, grace, next_look_at)
-    values (p_journey_id, p_user_id, 'planned', p_now, coalesce(p_starts_at, p_now), '5 minutes', p_now)
-    on conflict (journey_id) do nothing;
-    v_old := core.own_watch(p_user_id, p_journey_id);
+    select w.* into v_old from core.watches as w
+    where w.journey_id = p_journey_id and w.user_id = p_user_id
+    for no key update;
+    v_is_first := not found;
+    if v_is_first then
+        v_old := core.planned_watch(v_journey, p_now);
+    elsif v_old.state = 'ended' then
+        perform core.fail('SR095', format('journey %s', p_journey_id));
+    end if;
 
     v_new := v_old;
     if v_old.state = 'planned' then
@@ -47,40 +53,18 @@ begin
     v_new.battery_floor := p_battery_floor;
     v_new.tell_arrival := coalesce(p_tell_arrival, false);
     v_new := core.with_route(v_new, v_journey, p_route, p_deviation_m);
-    if v_new::text is not distinct from v_old::text and v_old.last_seq > 0 then
+    if v_old.last_seq > 0 and v_new::text is not distinct from v_old::text then
         return core.watch_summary(v_old);
     end if;
     perform core.check_watch_settings(v_old, v_new, p_now);
 
-    update core.watches as w set
-        starts_at = v_new.starts_at,
-        expected_at = v_new.expected_at,
-        check_in_every = v_new.check_in_every,
-        silence_after = v_new.silence_after,
-        still_after = v_new.still_after,
-        still_since = case when v_new.still_after is not null and not w.is_riding then w.still_since end,
-        still_at = case when v_new.still_after is not null and not w.is_riding then w.still_at end,
-        is_riding = v_new.is_riding,
-        pace_mps = case when not w.is_riding then w.pace_mps end,
-        grace = v_new.grace,
-        battery_floor = v_new.battery_floor,
-        deviation_m = v_new.deviation_m,
-        route = v_new.route,
-        route_m = v_new.route_m,
-        destination_m = v_new.destination_m,
-        door_m = v_new.door_m,
-        building_m = v_new.building_m,
-        start_m = v_new.start_m,
-        checkpoints_m = v_new.checkpoints_m,
-        last_leg = v_new.last_leg,
-        arriving_since = v_new.arriving_since,
-        tell_arrival = v_new.tell_arrival,
-        off_route_since = v_new.off_route_since,
-        off_route_points = v_new.off_route_points,
-        strayed_at = v_new.strayed_at,
-        is_straying_known = v_new.is_straying_known
-    where w.journey_id = p_journey_id
-    returning w.* into v_new;
+    if v_old.is_riding or p_still_after is null then
+        v_new.still_since := null;
+        v_new.still_at := null;
+    end if;
+    if v_old.is_riding then
+        v_new.pace_mps := null;
+    end if;
     if v_old.last_seq > 0 then
         v_new := core.note_journey_event(
             v_new, case when v_new.expected_at is distinct from v_old.expected_at then 'eta' else 'settings' end,
@@ -89,10 +73,27 @@ begin
     else
         v_new := core.note_journey_event(v_new, 'state', null, 'watched', null, p_now);
         if v_new.starts_at <= p_now then
-            v_new := (core.apply_watch_event(v_new, 'started', p_now)).watch;
+            v_new := (core.with_watch_event(v_new, 'started', p_now)).watch;
         end if;
     end if;
-    return core.watch_summary(core.settle_watch(v_new, 'settings', p_now));
+    v_new := core.settle_watch(v_new, 'settings', p_now);
+    if not v_is_first then
+        return core.watch_summary(core.store_watch(v_new));
+    end if;
+    insert into core.watches (
+        journey_id, user_id, state, reason, state_since, starts_at,
+        expected_at, check_in_every, silence_after, still_after, grace,
+        battery_floor, tell_arrival, deviation_m, route, route_m, destination_m,
+        door_m, building_m, start_m, checkpoints_m, last_leg,
+        last_seq, told_eta, next_look_at
+    ) values (
+        p_journey_id, p_user_id, v_new.state, v_new.reason, v_new.state_since, v_new.starts_at,
+        v_new.expected_at, v_new.check_in_every, v_new.silence_after, v_new.still_after, v_new.grace,
+        v_new.battery_floor, v_new.tell_arrival, v_new.deviation_m, v_new.route, v_new.route_m, v_new.destination_m,
+        v_new.door_m, v_new.building_m, v_new.start_m, v_new.checkpoints_m, v_new.last_leg,
+        v_new.last_seq, v_new.told_eta, v_new.next_look_at
+    );
+    return core.watch_summary(v_new);
 end
 $$;
 

@@ -1,6 +1,5 @@
 create or replace function core.watch_summary(p_watch core.watches) returns json
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 -- This is PL/pgSQL so that its cached plan is rebuilt when the role changes. The API and the workers both call it,
 -- under different row-level security policies.

@@ -1,6 +1,5 @@
 create or replace function core.with_door(p_watch core.watches) returns core.watches
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_srid constant integer := st_srid(p_watch.destination_m);

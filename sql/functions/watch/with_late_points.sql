@@ -19,7 +19,7 @@ begin
     v_again.last_position := null;
     v_again.located_at := null;
     v_again.stop_m := null;
-    v_again := (core.follow_points(v_again, core.flag_implausible_points(v_again, v_points))).watch;
+    v_again := (core.follow_points(v_again, core.flag_implausible_points(null, null, v_points))).watch;
     if v_again.located_at = p_watch.located_at and v_again.last_leg is null and v_again.checkpoints_m is null then
         p_watch.last_leg := null;
         p_watch.checkpoints_m := null;

@@ -2,7 +2,6 @@ create or replace function core.with_route(
     p_watch core.watches, p_journey core.journeys, p_route text, p_deviation_m real
 ) returns core.watches
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- Ignore an origin of 0,0, which means that the walk was started before the phone had a GPS fix.
@@ -48,12 +47,11 @@ begin
         -- Treat the route as a round trip if its start is near the destination and the route is far longer than the
         -- distance between the two.
         v_gap_m := st_distance(st_startpoint(p_watch.route_m), v_goals_m);
-        p_watch.checkpoints_m := case
-            when v_gap_m <= 150 and st_length(p_watch.route_m) > greatest(300, 3 * v_gap_m) then (
-                select st_collect(st_lineinterpolatepoint(p_watch.route_m, (n.nth - 0.5) / 24))
-                from generate_series(1, 24) as n (nth)
-            )
-        end;
+        p_watch.checkpoints_m := null;
+        if v_gap_m <= 150 and st_length(p_watch.route_m) > greatest(300, 3 * v_gap_m) then
+            select st_collect(st_lineinterpolatepoint(p_watch.route_m, (n.nth - 0.5) / 24)) into p_watch.checkpoints_m
+            from generate_series(1, 24) as n (nth);
+        end if;
         p_watch.last_leg := case when p_watch.checkpoints_m is null then core.last_leg(p_watch.route_m, v_goals_m) end;
         if p_watch.checkpoints_m is not null or p_watch.last_leg is not null
             or st_distance(st_collect(v_goals_m, p_watch.building_m), st_transform(p_watch.last_position, v_srid)) > 100 then

@@ -1,5 +1,5 @@
 -- The rules of the life cycles stand in one place. These tests read the source of every function.
-select plan(11);
+select plan(12);
 create temporary view sources as
 select
     p.oid::regproc::text as name,
@@ -21,7 +21,12 @@ select set_eq(
 );
 select set_eq(
     $$select pg_temp.writers('watches', 'state|reason|state_since|ended_at|is_alarm_due|alert_id')$$,
-    '{core.apply_watch_event,core.watch_journey}'::text[], 'only one function changes the state of a watch, which watch_journey creates'
+    '{core.store_watch,core.watch_journey}'::text[], 'only one function stores the state of a watch, which watch_journey creates'
+);
+select set_eq(
+    $$select name from sources where source ~ 'watch\.(state|reason|state_since|ended_at|is_alarm_due|alert_id) :='$$,
+    '{core.with_watch_event,core.planned_watch,core.end_watch}'::text[],
+    'only one function changes the state of a watch; the other two make a watch for a walk that has none'
 );
 select set_eq(
     $$select name from sources where source ~ '(insert into|delete from) core\.owed_messages'$$,

@@ -1,4 +1,4 @@
--- The life cycle of a watch. core.apply_watch_event reads these rules, and nothing else changes a watch's state.
+-- The life cycle of a watch. core.with_watch_event reads these rules, and nothing else changes a watch's state.
 create table if not exists core.watch_transitions (
     state text not null,
     event text not null,

@@ -66,7 +66,7 @@ create table if not exists core.watches (
 -- Every check of a walk updates its row. Leave free space in each page for these updates, and store the route out of
 -- line (TOAST), so that a check need not read or write the route.
 with (fillfactor = 70, toast_tuple_target = 128);
-comment on table core.watches is 'Watched walks. Only core.apply_watch_event changes a watch''s state.';
+comment on table core.watches is 'Watched walks. Only core.with_watch_event changes a watch''s state.';
 comment on column core.watches.journey_id is 'The walk.';
 comment on column core.watches.user_id is 'The walker.';
 comment on column core.watches.state is 'One of planned (not started yet), active (all is well), late (something is not as planned, and the walker was warned), overdue (they have not responded), alarm (an alert was raised) or ended.';
