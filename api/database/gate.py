@@ -13,7 +13,8 @@ _LONGEST = 0.2
 # This many uploads go on at once if they arrive within these seconds. Such a burst usually comes
 # from clients that each wait for their response, so no more uploads would follow.
 _BURSTS = {8: 0.004, 32: 0.025}
-_ENOUGH = 48  # This is half of nginx's limit, so that a group can gather while another is stored.
+# Two nginx workers admit 128 uploads at a time, so a group can gather while another is stored.
+_ENOUGH = 48
 
 
 class Gate:

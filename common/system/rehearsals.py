@@ -14,7 +14,7 @@ TIMEOUT_S = 5
 RECONNECT_S = 2
 """The pause after a failed attempt to connect."""
 TO_WARM = 6
-"""PostgreSQL plans a statement anew five times, and keeps its plan from the sixth run."""
+"""PostgreSQL plans a statement for each of its first five runs, and then keeps a plan."""
 _REPEAT_S = 60
 """A warm connection rehearses again after this time, because ANALYZE discards plans unannounced."""
 

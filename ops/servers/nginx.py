@@ -90,7 +90,7 @@ class Gateway:
     """The maximum number of concurrent requests for each client address and each API key."""
     watchers: int = 1000
     """The maximum number of open WebSockets and event streams for each client address."""
-    uploads: int = 96
+    uploads: int = 64
     """The maximum number of concurrent `record_points` calls that one nginx worker sends to one API
     process. It must be at least 4.
     """
