@@ -128,6 +128,8 @@ def start_walks(db: psycopg.Connection, random: Random) -> tuple[dict, dict]:
             "still": random.choice([None, "70 s", "10 min"]),
             "deviation": random.choice([None, 30, 50, 100]),
         }
+        if mishap == "detour":  # Another concern would often come first, and hide the deviation.
+            settings |= dict.fromkeys(["minutes", "check_in", "silence"]) | {"deviation": 30}
         db.execute(START, settings | degrees(0))
         for second, position in positions(random, route, mishap):
             uploads[second].append(position | {"id": walk})
