@@ -13,7 +13,7 @@ from tests.ha.outcome import key_of
 from tests.support.postgres import owners_conninfo
 
 ROUNDS, CALLS, RATE = 9, 10, 4
-_WITH = (SQL / "functions" / "places" / "place_in_words.sql").read_text()
+_WITH = (SQL / "functions/maps/places/place_in_words.sql").read_text()
 _WITHOUT = _WITH.replace("if p_city.city_id is null or", "if true or")
 
 

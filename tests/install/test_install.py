@@ -11,7 +11,7 @@ from dotenv import dotenv_values
 from ops.database.partitions import client_programs
 from ops.deployment import upgrade_plan
 from ops.deployment.install import needs
-from tests.contract.accounts.person import Person, signed
+from tests.contract.people.person import Person, signed
 from tests.contract.story import TRIP
 from tests.support.command import saferoute_here, saferoute_killed
 from tests.support.nginx import running_gateway

@@ -1,4 +1,4 @@
-"""Shared fixtures for tests of the operators' commands."""
+"""Shared fixtures for tests of the operators' commands and of workers."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -11,6 +11,7 @@ from tests.support.command import owners_environment
 from tests.support.people import Town, town_of
 from tests.support.redis_cluster import TestCluster
 from tests.support.upkeep import upkeep_of
+from tests.support.workers import recorder, workers  # noqa: F401
 
 
 @pytest.fixture

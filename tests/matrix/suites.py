@@ -14,9 +14,15 @@ from tests.support.source_files import source_files
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 MAINTENANCE = (
-    *("adoption", "archive", "chaos", "erasure", "health", "partitions", "partman_tools"),
-    *("pruning", "quarantine", "regions", "restored_partitions", "retention", "retired_crimes"),
-    *("standby", "without_maintenance"),
+    *(
+        f"partitions/test_{name}.py"
+        for name in (
+            *("adoption", "archive", "concurrent_sessions", "health", "killed_commands"),
+            *("partman_tools", "pruning", "regions", "restored_partitions", "retired_crimes"),
+            *("retired_partitions", "without_maintenance"),
+        )
+    ),
+    *("api/test_standby.py", "operations/test_quarantine.py", "privacy/test_erasure.py"),
 )
 _DBA = [f"tests/dba/test_{name}.py" for name in ("new_partitions", "own_objects", "partman")]
 _CLONE = "srv/saferoute"
@@ -88,7 +94,7 @@ def run_partitions(system: Chroot) -> Tally:
     """Run the maintenance tests and the PgBouncer test inside the chroot."""
     is_supported = tuple(map(int, pgbouncer_version(system).split("."))) >= (1, 21)
     pooler = _POOLER_WORKS if is_supported else _POOLER_IS_REJECTED
-    tests = [*(f"tests/integration/test_{name}.py" for name in MAINTENANCE), *_DBA]
+    tests = [*(f"tests/integration/{name}" for name in MAINTENANCE), *_DBA]
     tests += [f"tests/contract/test_pooler.py::{name}" for name in pooler]
     report = f"/{_CLONE}/report.xml"
     inside = (

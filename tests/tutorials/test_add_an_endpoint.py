@@ -18,13 +18,13 @@ TUTORIAL = "add-an-endpoint"
 DATABASE = "tutorial"
 FOLDERS = (
     *("api", "common", "ops", "sql", "migrations", "languages"),
-    *("docs/reference", "tests/sql/accounts"),
+    *("docs/reference", "tests/sql/people/accounts"),
 )
-EDITED_TESTS = ("tests/contract/story.py", "tests/integration/test_standby.py")
+EDITED_TESTS = ("tests/contract/story.py", "tests/integration/api/test_standby.py")
 SLOW_COMMANDS = {
     # The test starts the API itself, so replace `make up` with just its migration step.
     "make up\n": ".venv/bin/saferoute migrate >&2\n",
-    # Skip this command, because tests/integration/test_reference.py already tests it.
+    # Skip this command, because tests/integration/project/test_reference.py already tests it.
     ".venv/bin/saferoute reference\n": "",
     # tests/contract/clients/test_generated.py tests this one.
     ".venv/bin/python clients/python/generate.py\n": "",
@@ -70,7 +70,7 @@ def test_the_tutorial_adds_a_working_endpoint(clone: Path, primary: Primary, tem
         registered = "select class from core.endpoints where endpoint = 'my_places_near'"
         assert database.execute(registered).fetchall() == [("reads",)]
         for file in (
-            clone / "tests/sql/accounts/my_places_near.sql",
+            clone / "tests/sql/people/accounts/my_places_near.sql",
             REPOSITORY / "tests/sql/rules.sql",
         ):
             with test_pgtap.connect(where) as session:

@@ -6,7 +6,7 @@ import { currentCountry } from "./city.js";
 import { make, say } from "./dom.js";
 import { t } from "./words.js";
 
-// Each entry is a two-letter country code followed by that country's calling code. tests/unit/test_calling_codes.py checks the list against
+// Each entry is a two-letter country code followed by that country's calling code. tests/unit/web/test_calling_codes.py checks the list against
 // libphonenumber.
 const CALLING_CODES = `
 AC247 AD376 AE971 AF93 AG1 AI1 AL355 AM374 AO244 AR54 AS1 AT43 AU61 AW297 AX358 AZ994 BA387 BB1 BD880 BE32 BF226 BG359 BH973 BI257

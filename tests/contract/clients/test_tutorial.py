@@ -8,8 +8,8 @@ import httpx
 import pytest
 
 from common.system.paths import REPOSITORY
-from tests.contract.accounts.person import Person
 from tests.contract.clients.cast import TRIP, Cast
+from tests.contract.people.person import Person
 from tests.support.node import install_client
 from tests.support.served_town import Town
 from tests.support.tutorials import blocks, run

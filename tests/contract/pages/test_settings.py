@@ -98,8 +98,8 @@ async def test_a_user_changes_language_exports_and_deletes_the_account(
     async with page.expect_download() as download:
         async with page.expect_response("**/rpc/request_report"):
             await page.get_by_role("button", name="Download my data").click()
-        # No worker runs here, so mark the export as ready. tests/integration/test_export.py checks
-        # what a real export holds.
+        # No worker runs here, so mark the export as ready.
+        # tests/integration/privacy/test_export.py checks what a real export holds.
         town.database.execute(
             "update core.reports set state = 'ready', content = 'PK',"
             " media_type = 'application/zip' where user_id = %s and kind = 'export'",

@@ -3,7 +3,7 @@
 import httpx
 from playwright.async_api import expect
 
-from tests.contract.accounts.person import Person
+from tests.contract.people.person import Person
 from tests.contract.story import minutes_ago, new_id
 from tests.support.console import STORE, Phone
 from tests.support.served_town import Town

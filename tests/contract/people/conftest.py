@@ -8,7 +8,7 @@ import psycopg
 import pytest
 
 from common.security import signing_keys
-from tests.contract.accounts.person import Person
+from tests.contract.people.person import Person
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import Api, serve

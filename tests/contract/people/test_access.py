@@ -6,7 +6,7 @@ import uuid
 import httpx
 import pytest
 
-from tests.contract.accounts.person import OTHER_PASSWORD, PASSWORD, Person, signed
+from tests.contract.people.person import OTHER_PASSWORD, PASSWORD, Person, signed
 from tests.support.answers import assert_error
 from tests.support.serving import bearer
 from tests.support.walks import at, point

@@ -3,7 +3,7 @@
 import httpx
 import pytest
 
-from tests.contract.accounts.person import PASSWORD
+from tests.contract.people.person import PASSWORD
 from tests.support.answers import assert_error
 
 

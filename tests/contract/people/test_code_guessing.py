@@ -3,7 +3,7 @@
 import httpx
 import pytest
 
-from tests.contract.accounts.person import Person, signed
+from tests.contract.people.person import Person, signed
 from tests.support.answers import assert_error
 
 

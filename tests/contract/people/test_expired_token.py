@@ -5,7 +5,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.contract.accounts.person import Person, signed
+from tests.contract.people.person import Person, signed
 from tests.support.answers import assert_error
 from tests.support.sessions import expired
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from common.system.paths import REPOSITORY
-from tests.contract.accounts.person import Person
+from tests.contract.people.person import Person
 from tests.support.answers import WALKER, assert_error
 from tests.support.serving import bearer
 

@@ -9,7 +9,7 @@ import pytest
 from websockets.sync.client import connect
 
 from api.rpc.publications import channel
-from tests.contract.accounts.person import Person
+from tests.contract.people.person import Person
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import serve

@@ -9,7 +9,7 @@ import pytest
 import redis
 
 from common.redis.keys import last_key
-from tests.contract.accounts.person import OTHER_PASSWORD, PASSWORD, Person, signed
+from tests.contract.people.person import OTHER_PASSWORD, PASSWORD, Person, signed
 from tests.support.answers import assert_error
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import bearer

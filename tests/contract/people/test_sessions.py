@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import httpx
 import pytest
 
-from tests.contract.accounts.person import Person, signed
+from tests.contract.people.person import Person, signed
 from tests.support.answers import assert_error
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import bearer

@@ -8,7 +8,7 @@ import httpx
 import jwt
 
 from common.security import signing_keys
-from tests.contract.accounts.person import OTHER_PASSWORD, Person, other, signed
+from tests.contract.people.person import OTHER_PASSWORD, Person, other, signed
 from tests.support.answers import assert_error
 from tests.support.waiting import eventually
 

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 
-from tests.contract.accounts.person import OTHER_PASSWORD, PASSWORD, Person, other, signed
+from tests.contract.people.person import OTHER_PASSWORD, PASSWORD, Person, other, signed
 from tests.support.answers import assert_error
 from tests.support.serving import bearer, no_texts_to
 

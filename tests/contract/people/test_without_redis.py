@@ -12,7 +12,7 @@ import httpx
 import psycopg
 import pytest
 
-from tests.contract.accounts.person import OTHER_PASSWORD, Person, signed
+from tests.contract.people.person import OTHER_PASSWORD, Person, signed
 from tests.support.answers import assert_error
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster

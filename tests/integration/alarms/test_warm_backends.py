@@ -14,9 +14,9 @@ from api.database.servers import Servers
 from api.shared.alarm_lane import LaneSettings
 from common.system.rehearsals import TO_WARM
 from ops.servers.postgres import Server
-from tests.integration.worker.conftest import end_sessions, wait_until
 from tests.support.pair import serve_pair
 from tests.support.postgres import Primary
+from tests.support.workers import end_sessions, wait_until
 
 # Only the server's log can witness a rehearsal.
 WITNESS = """

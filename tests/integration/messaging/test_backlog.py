@@ -2,7 +2,7 @@
 
 import psycopg
 
-from tests.integration.worker import calls
+from tests.support import alert_calls
 
 BACKLOG = 2000
 COPIES = """
@@ -27,8 +27,8 @@ def test_sending_a_message_does_not_read_a_backlog_that_the_statistics_lack(
     db: psycopg.Connection,
 ) -> None:
     db.autocommit = True
-    calls.add_contact(db, calls.MUM)
-    calls.raise_sos(db)
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_calls.raise_sos(db)
     [(delivery_id,)] = db.execute("select core.due_deliveries(1)")
     db.execute(COPIES, [BACKLOG, "sent"])
     db.execute("update core.alert_deliveries set state = 'sent'")

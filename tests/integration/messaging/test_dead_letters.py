@@ -11,9 +11,9 @@ import pytest
 
 from tests.fixtures.recorder import Recorder
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
 from tests.support.command import owners_environment, saferoute_here
+from tests.support.workers import Workers, wait_until
 
 Run = Callable[..., "subprocess.CompletedProcess[str]"]
 
@@ -28,8 +28,8 @@ def run(db: psycopg.Connection) -> Run:
 @pytest.fixture
 def letter(db: psycopg.Connection, run: Run) -> str:
     """Create an SMS that the provider rejected permanently, and return its delivery id."""
-    calls.add_contact(db, calls.MUM)
-    alert_id = calls.raise_sos(db)
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_id = alert_calls.raise_sos(db)
     query = "select delivery_id::text from core.alert_deliveries where alert_id = %s and tier = 1"
     (delivery,) = db.execute(query, [alert_id]).fetchone()
     db.execute(
@@ -61,7 +61,7 @@ def test_dead_letters_are_listed_and_replayed(
 ) -> None:
     (row,) = json.loads(run("dead-letters", "--json").stdout)
     assert (row["delivery_id"], row["error"], row["attempts"]) == (letter, "HTTP 400", 1)
-    assert calls.MUM not in run("dead-letters").stdout
+    assert alert_calls.MUM not in run("dead-letters").stdout
 
     shown = run("replay", "--all")
     assert letter in shown.stdout
@@ -97,8 +97,8 @@ def test_a_dead_letter_of_an_ended_alert_is_replayed_only_by_id(
 
 
 def test_an_operator_lists_and_closes_an_open_alert(run: Run, db: psycopg.Connection) -> None:
-    calls.add_contact(db, calls.MUM)
-    alert_id = str(calls.raise_sos(db))
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_id = str(alert_calls.raise_sos(db))
     (row,) = json.loads(run("list", "--json").stdout)
     assert (row["alert_id"], row["state"]) == (alert_id, "active")
     assert run("resolve", alert_id).returncode == 0
@@ -129,8 +129,8 @@ def test_a_text_that_was_not_delivered_is_sent_again(
 ) -> None:
     db = workers.db
     recorder.behave("fail", times=1)
-    calls.add_contact(db, calls.MUM)
-    calls.raise_sos(db)
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_calls.raise_sos(db)
     (lost,) = recorder.wait(1, "sms")
     wait_until(lambda: state(db) == ("sent", False))
     db.execute("select tasks.note_provider_status('twilio', %s, 'failed')", [lost["provider_id"]])
@@ -151,31 +151,31 @@ def test_a_replay_does_not_resend_an_sms_if_only_the_providers_response_was_lost
     db = workers.db
     recorder.behave("drop", times=1)
     db.execute("update core.delivery_policies set attempts = 1 where channel = 'sms'")
-    calls.add_contact(db, calls.MUM)
-    calls.raise_sos(db)
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_calls.raise_sos(db)
     wait_until(lambda: state(db) == ("failed", True))
 
     db.execute("update core.delivery_policies set attempts = 8 where channel = 'sms'")
     assert run("replay", "--all", "--yes").returncode == 0
     wait_until(lambda: state(db) == ("sent", False))
-    assert len(recorder.records("sms", calls.MUM)) == 1
+    assert len(recorder.records("sms", alert_calls.MUM)) == 1
 
 
 def test_an_sos_outlasts_an_outage_of_the_provider(workers: Workers, recorder: Recorder) -> None:
     db = workers.db
     recorder.behave("broken", times=4)
     db.execute("update core.delivery_policies set attempts = 2, first_wait = '10 ms'")
-    calls.add_contact(db, calls.MUM)
-    calls.raise_sos(db)
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_calls.raise_sos(db)
     wait_until(lambda: state(db) in (("sent", False), ("failed", True)))
     assert state(db) == ("sent", False)
 
 
 def test_the_walker_sees_the_addresses_that_do_not_exist(workers: Workers, recorder) -> None:
-    calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, "ben@mail.example", "email")
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.add_contact(workers.db, "ben@mail.example", "email")
     recorder.behave("refuse", service="sms", code=21211)
     recorder.behave("refuse", service="email_rcpt", status=550, text="5.1.1 No such user")
     workers.start("alarm")
-    calls.raise_sos(workers.db)
-    wait_until(lambda: len(calls.call(workers.db, "my_unreachable_addresses")) == 2)
+    alert_calls.raise_sos(workers.db)
+    wait_until(lambda: len(alert_calls.call(workers.db, "my_unreachable_addresses")) == 2)

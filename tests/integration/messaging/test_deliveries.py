@@ -12,28 +12,28 @@ import pytest
 
 from tests.fixtures.recorder import Recorder
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, end_sessions, wait_until
+from tests.support import alert_calls
 from tests.support.postgres import conninfo
+from tests.support.workers import Workers, end_sessions, wait_until
 
 BEN = "ben@mail.example"
 JOE = "+442079460125"
 
 
 def states(workers: Workers, alert_id: str) -> dict[str, str]:
-    return {channel: state for channel, state, _ in calls.deliveries(workers.db, alert_id)}
+    return {channel: state for channel, state, _ in alert_calls.deliveries(workers.db, alert_id)}
 
 
 def test_each_message_is_sent_once_despite_a_purged_queue_and_two_beats(
     workers: Workers, recorder: Recorder
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, BEN, "email")
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.add_contact(workers.db, BEN, "email")
     for queue in ("beat", "beat", "alarm", "alarm"):
         workers.start(queue)
-    alerts = [calls.raise_sos(workers.db, f"call {number}") for number in range(5)]
+    alerts = [alert_calls.raise_sos(workers.db, f"call {number}") for number in range(5)]
     recorder.wait(3)
-    alerts += [calls.raise_sos(workers.db, f"call {number}") for number in range(5, 20)]
+    alerts += [alert_calls.raise_sos(workers.db, f"call {number}") for number in range(5, 20)]
     workers.db.execute("select pgmq.purge_queue('alarm')")
 
     wait_until(lambda: all(set(states(workers, one).values()) == {"sent"} for one in alerts))
@@ -43,9 +43,9 @@ def test_each_message_is_sent_once_despite_a_purged_queue_and_two_beats(
     assert len(recorder.records("email")) == 20
     texts = {record["text"] for record in recorder.records("sms")}
     assert all("Zoë is asking for help" in text and "/alert#" in text for text in texts)
-    assert calls.events(workers.db, alerts[0]) == ["raised", "queued", "sent", "sent"]
+    assert alert_calls.events(workers.db, alerts[0]) == ["raised", "queued", "sent", "sent"]
     assert workers.db.execute("select * from ops.verify_alert_chain()").fetchall() == []
-    assert calls.MUM not in workers.logs()
+    assert alert_calls.MUM not in workers.logs()
 
 
 @pytest.mark.servers
@@ -53,9 +53,9 @@ def test_each_message_is_sent_once_despite_a_purged_queue_and_two_beats(
 def test_an_sms_is_not_sent_twice_if_its_worker_is_killed_after_sending(
     workers: Workers, recorder: Recorder
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, BEN, "email")
-    alert_id = calls.raise_sos(workers.db)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.add_contact(workers.db, BEN, "email")
+    alert_id = alert_calls.raise_sos(workers.db)
     with locked_chain(workers.db, alert_id):
         first = workers.start("alarm")
         recorder.wait(2)
@@ -79,12 +79,12 @@ def test_an_sms_is_not_sent_twice_if_its_worker_is_killed_after_sending(
 def test_an_sms_is_retried_if_its_worker_is_killed_before_sending(
     workers: Workers, recorder: Recorder
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
-    alert_id = calls.raise_sos(workers.db)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_id = alert_calls.raise_sos(workers.db)
     # The provider never responds, so the worker hangs after it has claimed the delivery.
     with nobody_answers() as url:
         first = workers.start("alarm", SAFEROUTE_TWILIO_URL=url)
-        wait_until(lambda: calls.deliveries(workers.db, alert_id) == [("sms", "queued", 1)])
+        wait_until(lambda: alert_calls.deliveries(workers.db, alert_id) == [("sms", "queued", 1)])
         first.kill()
         first.wait()
     workers.start("alarm")
@@ -97,21 +97,21 @@ def test_an_sms_is_retried_if_its_worker_is_killed_before_sending(
 def test_a_wrong_number_and_a_busy_provider_affect_nobody_else(
     workers: Workers, recorder: Recorder
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, JOE)
-    calls.add_contact(workers.db, BEN, "email")
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.add_contact(workers.db, JOE)
+    alert_calls.add_contact(workers.db, BEN, "email")
     recorder.behave("refuse", service="sms", address=JOE, status=400, code=21211)
-    recorder.behave("too_many", service="sms", address=calls.MUM, times=1, retry_after=1)
-    alert_id = calls.raise_sos(workers.db)
+    recorder.behave("too_many", service="sms", address=alert_calls.MUM, times=1, retry_after=1)
+    alert_id = alert_calls.raise_sos(workers.db)
     process = workers.start("alarm")
     wait_until(
         lambda: (
-            sorted(calls.deliveries(workers.db, alert_id))
+            sorted(alert_calls.deliveries(workers.db, alert_id))
             == [("email", "sent", 1), ("sms", "failed", 1), ("sms", "sent", 2)]
         )
     )
     refused, taken = (
-        record["at"] for record in recorder.records("sms", calls.MUM) if record["key"]
+        record["at"] for record in recorder.records("sms", alert_calls.MUM) if record["key"]
     )
     assert taken - refused >= 1, "as the provider has asked"
     dead = workers.db.execute("select channel, error from ops.dead_letters").fetchall()
@@ -123,7 +123,7 @@ def test_a_wrong_number_and_a_busy_provider_affect_nobody_else(
 @pytest.mark.servers
 def test_hanging_webhooks_do_not_delay_an_sms(workers: Workers, recorder: Recorder) -> None:
     url = workers.environment["SAFEROUTE_TWILIO_URL"]
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     workers.db.execute("update core.contacts set contact_user_id = gen_random_uuid()")
     for number in range(10):
         recorder.behave("hang", service="webhook", address=f"slow{number}")
@@ -134,7 +134,7 @@ def test_hanging_webhooks_do_not_delay_an_sms(workers: Workers, recorder: Record
         )
     workers.start("alarm")
     for _ in range(3):
-        calls.raise_sos(workers.db)
+        alert_calls.raise_sos(workers.db)
     recorder.wait(4)
     with StandIns() as another_host:
         workers.db.execute("delete from core.notification_endpoints where url not like '%/slow9'")
@@ -142,7 +142,7 @@ def test_hanging_webhooks_do_not_delay_an_sms(workers: Workers, recorder: Record
             "update core.notification_endpoints set url = %s", [f"{another_host.url}/hooks/quick"]
         )
         begun = time.monotonic()
-        alert_id = calls.raise_sos(workers.db)
+        alert_id = alert_calls.raise_sos(workers.db)
         another_host.recorder.wait(1, "webhook")
         wait_until(lambda: states(workers, alert_id)["sms"] == "sent")
     assert time.monotonic() - begun < 4, "all thirty would take half a minute"
@@ -152,12 +152,12 @@ def test_hanging_webhooks_do_not_delay_an_sms(workers: Workers, recorder: Record
 def test_a_provider_that_was_down_gets_each_text_once_it_is_back(
     workers: Workers, recorder: Recorder
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, BEN, "email")
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.add_contact(workers.db, BEN, "email")
     recorder.behave("broken", service="sms")
     for queue in ("beat", "alarm", "alarm"):
         workers.start(queue)
-    alerts = [calls.raise_sos(workers.db, f"call {number}") for number in range(20)]
+    alerts = [alert_calls.raise_sos(workers.db, f"call {number}") for number in range(20)]
     health = "select error from ops.outbound_health where service = 'twilio' and state = 'down'"
     wait_until(lambda: workers.db.execute(health).fetchone() == ("twilio: error 20500",))
     wait_until(lambda: all(states(workers, one)["email"] == "sent" for one in alerts))
@@ -180,7 +180,7 @@ def test_a_verification_code_is_erased_after_it_is_sent(
 ) -> None:
     workers.db.execute(
         "select core.enqueue_message(null, 'sms', %s, 'verify', 'en', %s)",
-        [calls.MUM, '{"code": "384756"}'],
+        [alert_calls.MUM, '{"code": "384756"}'],
     )
     workers.start("default")
     (record,) = recorder.wait(1)

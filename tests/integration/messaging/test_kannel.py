@@ -2,13 +2,12 @@
 
 import pytest
 
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
-from tests.support import kannel
+from tests.support import alert_calls, kannel
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.serving import serve
+from tests.support.workers import Workers, wait_until
 
 SECRET = "the-callback-secret-of-kannel-0123456789"
 ENTRY = """
@@ -46,20 +45,20 @@ def test_an_sos_reaches_a_contact_whose_ok_acknowledges_it(
         )
         with api, kannel.running_kannel(workers.folder, port, reply_url) as phones:
             workers.start("alarm", **settings)
-            calls.add_contact(db, calls.MUM)
+            alert_calls.add_contact(db, alert_calls.MUM)
             db.execute("update core.contacts set from_name = %s", [note])
-            alert_id = calls.raise_sos(db)
+            alert_id = alert_calls.raise_sos(db)
 
             recipient, text = phones.receive()
-            assert recipient == calls.MUM
+            assert recipient == alert_calls.MUM
             assert note in text
             assert "/alert#" in text
-            wait_until(lambda: ("sms", "delivered", 1) in calls.deliveries(db, alert_id))
+            wait_until(lambda: ("sms", "delivered", 1) in alert_calls.deliveries(db, alert_id))
 
-            phones.send(calls.MUM, "OK")
-            wait_until(lambda: ("sms", "acknowledged", 1) in calls.deliveries(db, alert_id))
+            phones.send(alert_calls.MUM, "OK")
+            wait_until(lambda: ("sms", "acknowledged", 1) in alert_calls.deliveries(db, alert_id))
             recipient, confirmation = phones.receive()
-            assert recipient == calls.MUM
+            assert recipient == alert_calls.MUM
             assert note in confirmation
 
         paths = {"/callbacks/gateway/receipt", "/callbacks/gateway/reply"}

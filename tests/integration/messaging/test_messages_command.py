@@ -7,10 +7,10 @@ import pytest
 
 from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.waiting import PATIENCE_S
+from tests.support.workers import Workers, wait_until
 
 STATES = "select status from core.outbound_messages"
 
@@ -42,7 +42,7 @@ def test_a_test_message_arrives_and_a_refusal_names_its_remedy(
         assert f"TEST {mark}" in str(arrived)
 
     stand_ins.recorder.behave("refuse", service="sms", status=400, code=21408)
-    code, output = send(workers, calls.MUM, 20)
+    code, output = send(workers, alert_calls.MUM, 20)
     assert code == 1
     assert re.search(r"STOPPED provider .*Geo Permissions", output)
     assert sorted(workers.db.execute(STATES)) == [("failed",), ("sent",), ("sent",)]
@@ -53,7 +53,7 @@ def test_a_fallback_does_not_hide_the_first_failure(workers: Workers, stand_ins:
     listed = {"SAFEROUTE_PROVIDERS_FILE": str(file), "SAFEROUTE_PUBLIC_URL": stand_ins.url}
     workers.start("alarm", **stand_ins.settings | listed)
     stand_ins.recorder.behave("refuse", service="sms", status=400, code=21408)
-    code, output = send(workers, calls.MUM)
+    code, output = send(workers, alert_calls.MUM)
     assert code == 0
     assert re.search(r"warning provider +twilio.*Geo Permissions.*\nok +provider +vonage", output)
 
@@ -63,7 +63,7 @@ def test_without_a_worker_the_message_is_withdrawn(workers: Workers) -> None:
     assert (code, workers.db.execute(STATES).fetchall()) == (2, [])
     assert "neither a phone number nor an e-mail address" in output
 
-    code, output = send(workers, calls.MUM, 0)
+    code, output = send(workers, alert_calls.MUM, 0)
     assert (code, workers.db.execute(STATES).fetchall()) == (1, [("failed",)])
     assert "STOPPED worker" in output
     assert "Start the worker" in output
@@ -73,17 +73,17 @@ def test_a_channel_without_a_provider_is_named_to_the_operator_and_the_walker(
     workers: Workers, stand_ins: StandIns
 ) -> None:
     mail = {name: value for name, value in stand_ins.settings.items() if "TWILIO" not in name}
-    calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, "ben@mail.example", "email")
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.add_contact(workers.db, "ben@mail.example", "email")
     workers.start("alarm", **mail)
     workers.start("default", **mail)
 
-    code, output = send(workers, calls.MUM)
+    code, output = send(workers, alert_calls.MUM)
     assert code == 1
     assert "no provider for this address" in output
     assert "SAFEROUTE_TWILIO" in output
 
     def seen() -> list[bool | None]:
-        return [contact["has_provider"] for contact in calls.call(workers.db, "my_contacts")]
+        return [contact["has_provider"] for contact in alert_calls.call(workers.db, "my_contacts")]
 
     wait_until(lambda: seen() == [False, True])

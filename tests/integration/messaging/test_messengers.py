@@ -13,10 +13,10 @@ import pytest
 
 from tests.fixtures import telegram
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import wait_until
+from tests.support import alert_calls
 from tests.support.ports import free_port
 from tests.support.serving import serve
+from tests.support.workers import wait_until
 
 BEN = "ben@mail.example"
 NTFY = shutil.which("ntfy", path=f"{sys.prefix}/ntfy/bin{os.pathsep}{os.environ['PATH']}")
@@ -42,7 +42,7 @@ def site(workers, primary):
 
 def connect(workers, channel):
     """Let Ben agree and ask for a messenger, and return the URL that his page then shows."""
-    calls.call(workers.db, "add_contact", uuid.uuid4(), "Ben", "email", BEN, "Zoë")
+    alert_calls.call(workers.db, "add_contact", uuid.uuid4(), "Ben", "email", BEN, "Zoë")
     link = workers.db.execute("select tests.sent(%s) ->> 'link'", [BEN]).fetchone()[0]
     token = link.partition("#")[2]
     workers.db.execute("select api.accept_contact(%s)", [token])
@@ -71,7 +71,7 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
     assert bot.write(42, f"/start {code}").json()["text"].startswith("Connected")
     assert bot.write(43, f"/start {code}").json()["text"].startswith("No alarms arrive")
 
-    alert_id = calls.raise_sos(workers.db)
+    alert_id = alert_calls.raise_sos(workers.db)
     [alarm] = stand_ins.recorder.wait(1, "telegram", "42")
     assert "is asking for help" in alarm["text"]
     assert f"{url}/alert#" in alarm["text"]
@@ -82,11 +82,11 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
     assert state(workers, alert_id) == "active"
     for _ in range(2):
         assert "Thank you for helping" in bot.press(42, button["callback_data"]).json()["text"]
-    assert calls.events(workers.db, alert_id).count("acknowledged") == 1
+    assert alert_calls.events(workers.db, alert_id).count("acknowledged") == 1
     assert "close it here" in bot.write(42, "She is safe").json()["text"]
 
     bot.blocked.add("42")
-    calls.raise_sos(workers.db)
+    alert_calls.raise_sos(workers.db)
     wait_until(lambda: not workers.db.execute("select from core.contact_messengers").rowcount)
     assert "has blocked the Telegram bot" in workers.logs()
     assert telegram.TOKEN not in workers.logs()
@@ -129,14 +129,14 @@ def test_a_contact_connects_ntfy_and_acknowledges_with_the_button(workers, site,
         return json.loads(lines()[count - 1])
 
     assert received(1)["message"].startswith("Connected")
-    alert_id = calls.raise_sos(workers.db)
+    alert_id = alert_calls.raise_sos(workers.db)
     alarm = received(2)
     assert (alarm["priority"], "is asking for help" in alarm["title"]) == (5, True)
     [button] = alarm["actions"]
     httpx.post(button["url"], headers=button["headers"], content=button["body"]).raise_for_status()
     assert state(workers, alert_id) == "acknowledged"
 
-    calls.call(workers.db, "resolve_alert", alert_id)
+    alert_calls.call(workers.db, "resolve_alert", alert_id)
     all_clear = received(3)
     assert ("is safe" in all_clear["title"], "actions" in all_clear) == (True, False)
     assert urlsplit(topic).path[1:] not in workers.logs()

@@ -3,8 +3,8 @@
 import uuid
 
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
+from tests.support.workers import Workers, wait_until
 
 MUM = "00000000-0000-4000-8000-000000000002"
 DEVICE = """
@@ -19,16 +19,16 @@ def test_an_alert_is_pushed_and_a_dead_token_removed(workers: Workers) -> None:
         workers.environment |= stand_ins.settings | stand_ins.fcm.settings(
             stand_ins.url, workers.folder
         )
-        calls.add_contact(db, calls.MUM)
+        alert_calls.add_contact(db, alert_calls.MUM)
         db.execute("update core.contacts set contact_user_id = %s", [MUM])
         phone, old_phone = stand_ins.fcm.install_app(), "uninstalled:APA91b"
         for token in (phone, old_phone):
             db.execute(DEVICE, [uuid.uuid4(), MUM, token])
         workers.start("alarm")
-        alert_id = calls.raise_sos(db)
+        alert_id = alert_calls.raise_sos(db)
 
         def pushed():
-            rows = calls.deliveries(db, alert_id)
+            rows = alert_calls.deliveries(db, alert_id)
             return sorted(state for channel, state, _ in rows if channel == "fcm")
 
         wait_until(lambda: pushed() == ["failed", "sent"])
@@ -46,11 +46,11 @@ def test_a_late_walker_is_warned_on_her_phone(workers: Workers) -> None:
         workers.environment |= stand_ins.fcm.settings(stand_ins.url, workers.folder)
         phone, journey_id = stand_ins.fcm.install_app(), uuid.uuid4()
         for token in (phone, "uninstalled:APA91b"):
-            calls.call(db, "add_device", uuid.uuid4(), token)
+            alert_calls.call(db, "add_device", uuid.uuid4(), token)
         stand_ins.fcm.devices.add(tablet := "c" * 22)
-        calls.call(db, "add_device", uuid.uuid4(), tablet, True)
-        calls.call(db, "start_journey", journey_id, -77.03, 38.9)
-        calls.call(db, "watch_journey", journey_id)
+        alert_calls.call(db, "add_device", uuid.uuid4(), tablet, True)
+        alert_calls.call(db, "start_journey", journey_id, -77.03, 38.9)
+        alert_calls.call(db, "watch_journey", journey_id)
         db.execute("update core.watches set expected_at = now(), next_look_at = now()")
         db.execute("select tasks.sweep_journeys()")
         workers.start("alarm")

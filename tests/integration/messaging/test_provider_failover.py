@@ -7,8 +7,8 @@ import pytest
 from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
 from tests.fixtures.twilio import NUMBER
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
+from tests.support.workers import Workers, wait_until
 
 SMS = """
 select state, provider from core.alert_deliveries
@@ -25,7 +25,7 @@ def stand_ins(workers: Workers) -> Iterator[StandIns]:
             "SAFEROUTE_PROVIDERS_FILE": str(file),
             "SAFEROUTE_PUBLIC_URL": running.url,
         }
-        calls.add_contact(workers.db, calls.MUM)
+        alert_calls.add_contact(workers.db, alert_calls.MUM)
         yield running
 
 
@@ -46,11 +46,11 @@ def test_the_next_provider_sends_after_a_refusal_or_silence_but_not_after_a_stop
 ) -> None:
     workers.start("alarm")
     stand_ins.recorder.behave("refuse", code=21211, service="sms", times=1)
-    refused = calls.raise_sos(workers.db)
+    refused = alert_calls.raise_sos(workers.db)
     wait_for(workers, refused, "sent", "vonage")
     assert ledger(workers, refused) == [("failed", "twilio"), ("sent", "vonage")]
 
-    silent = calls.raise_sos(workers.db)
+    silent = alert_calls.raise_sos(workers.db)
     wait_for(workers, silent, "sent", "twilio")
     workers.db.execute(
         "update core.delivery_providers set receipt_due_at = receipt_due_at - interval '1 min'"
@@ -60,11 +60,11 @@ def test_the_next_provider_sends_after_a_refusal_or_silence_but_not_after_a_stop
     assert ledger(workers, silent) == [("sent", "twilio"), ("failed", "twilio"), ("sent", "vonage")]
     assert workers.logs().count("twilio has not confirmed the delivery") == 1
 
-    workers.db.execute("select tasks.note_blocked_number(%s, %s)", [calls.MUM, NUMBER])
+    workers.db.execute("select tasks.note_blocked_number(%s, %s)", [alert_calls.MUM, NUMBER])
     stand_ins.recorder.behave("broken", service="sms", times=1)
-    blocked = calls.raise_sos(workers.db)
+    blocked = alert_calls.raise_sos(workers.db)
     wait_until(lambda: ("failed", "twilio") in ledger(workers, blocked))
-    wait_until(lambda: calls.events(workers.db, blocked).count("failed") == 2)
+    wait_until(lambda: alert_calls.events(workers.db, blocked).count("failed") == 2)
     assert len(stand_ins.recorder.records("vonage")) == 2, "even while Twilio is down"
 
 
@@ -73,7 +73,7 @@ def test_a_hanging_provider_holds_up_no_other_sms_and_a_stopping_worker_finishes
 ) -> None:
     stand_ins.recorder.behave("hang", service="sms")
     # These are more messages than the worker has threads for tasks.
-    alerts = [calls.raise_sos(workers.db) for _ in range(12)]
+    alerts = [alert_calls.raise_sos(workers.db) for _ in range(12)]
     worker = workers.start("alarm")
     records = stand_ins.recorder.records
     wait_until(lambda: len(records("sms")) == len(alerts) or records("vonage"))
@@ -83,13 +83,13 @@ def test_a_hanging_provider_holds_up_no_other_sms_and_a_stopping_worker_finishes
     worker.wait()
     for alert_id in alerts:
         assert ledger(workers, alert_id) == [("failed", "twilio"), ("sent", "vonage")]
-        assert ("sms", "sent", 1) in calls.deliveries(workers.db, alert_id)
+        assert ("sms", "sent", 1) in alert_calls.deliveries(workers.db, alert_id)
 
 
 def test_sweeps_that_are_stuck_leave_room_for_an_sos(workers: Workers, stand_ins: StandIns) -> None:
     for _ in range(10):
         workers.enqueue("alarm", "sweep")
-    alert_id = calls.raise_sos(workers.db)
+    alert_id = alert_calls.raise_sos(workers.db)
     with workers.db.transaction():
         workers.db.execute("lock table core.watches")
         workers.start("alarm")

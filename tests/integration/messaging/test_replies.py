@@ -18,12 +18,12 @@ import pytest
 from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.fixtures.twilio import NUMBER, TOKEN
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
 from tests.support.pair import Pair, serve_pair
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.waiting import ask_until
+from tests.support.workers import Workers, wait_until
 
 NOBODY = "http://127.0.0.1:1/callbacks/twilio/sms"
 OUTAGE_S = 25
@@ -39,13 +39,13 @@ def stand_ins(workers: Workers) -> Iterator[StandIns]:
 
 def text(stand_ins: StandIns, words: str, **how: Any) -> None:
     """Simulate a reply that Mum sent a minute ago, and whose callback failed."""
-    given = {"from": calls.MUM, "text": words, "url": NOBODY, "ago_s": 60, **how}
+    given = {"from": alert_calls.MUM, "text": words, "url": NOBODY, "ago_s": 60, **how}
     httpx.post(f"{stand_ins.url}/people/reply", json=given).raise_for_status()
 
 
 def sent_alert(workers: Workers, message: str = "by the river") -> str:
     """Raise an alert that was sent to Mum five minutes ago, and return its id."""
-    alert_id = calls.raise_sos(workers.db, message)
+    alert_id = alert_calls.raise_sos(workers.db, message)
     workers.db.execute("select tests.send_due(), tests.pass('5 minutes')")
     return alert_id
 
@@ -67,7 +67,7 @@ def look(workers: Workers) -> None:
 def test_an_ok_reply_found_by_polling_acknowledges_the_alert_once_and_is_answered(
     workers: Workers, stand_ins: StandIns
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     alert_id = sent_alert(workers)
     text(stand_ins, "OK")
     text(stand_ins, "OK", **{"from": "+442079460999"})
@@ -75,22 +75,22 @@ def test_an_ok_reply_found_by_polling_acknowledges_the_alert_once_and_is_answere
     look(workers)
     wait_until(lambda: state(workers.db, alert_id) == "acknowledged")
     [answer] = stand_ins.recorder.wait(1, "sms")
-    assert answer["address"] == calls.MUM
+    assert answer["address"] == alert_calls.MUM
     assert answer["text"].startswith("Thank you for helping Zoë")
     look(workers)
-    assert calls.events(workers.db, alert_id).count("acknowledged") == 1
+    assert alert_calls.events(workers.db, alert_id).count("acknowledged") == 1
     assert len(stand_ins.recorder.records("sms_list")) >= 2
     assert [each for each in stand_ins.recorder.records("sms") if each["service"] == "sms"] == [
         answer
     ]
-    assert calls.MUM not in workers.logs()
+    assert alert_calls.MUM not in workers.logs()
 
 
 def test_an_ok_does_not_acknowledge_a_later_alert(workers: Workers, stand_ins: StandIns) -> None:
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     first = sent_alert(workers)
     text(stand_ins, "OK")
-    second = calls.raise_sos(workers.db)
+    second = alert_calls.raise_sos(workers.db)
     workers.db.execute(
         "update core.alert_deliveries set attempts = 1, state = 'sent', sent_at = now()"
         " where alert_id = %s and tier = 1",
@@ -108,7 +108,7 @@ def test_a_missed_stop_withdraws_consent(
 ) -> None:
     """Polling also works for a messaging service, whose numbers are not in the settings."""
     workers.environment["SAFEROUTE_TWILIO_NUMBER"] = sender
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     sent_alert(workers)
     # Fill more than one page of the list with other replies.
     for number in range(25):
@@ -121,7 +121,7 @@ def test_a_missed_stop_withdraws_consent(
 
 
 def test_a_malformed_list_is_polled_again(workers: Workers, stand_ins: StandIns) -> None:
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     alert_id = sent_alert(workers)
     text(stand_ins, "OK")
     workers.start("default")
@@ -140,9 +140,9 @@ def test_a_malformed_list_is_polled_again(workers: Workers, stand_ins: StandIns)
 def test_invalid_unicode_in_one_reply_does_not_block_the_others(
     workers: Workers, stand_ins: StandIns
 ) -> None:
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     alert_id = sent_alert(workers)
-    came = {"direction": "inbound", "to": NUMBER, "from": calls.MUM}
+    came = {"direction": "inbound", "to": NUMBER, "from": alert_calls.MUM}
     minute_ago = datetime.now(UTC) - timedelta(minutes=1)
     entries: list[Any] = [
         {**came, "sid": f"SM{number}", "body": body, "date_sent": format_datetime(minute_ago)}
@@ -168,15 +168,15 @@ def test_an_ok_reply_during_an_outage_acknowledges_the_alert_within_a_minute_of_
         serve_pair(cluster_directory, SAFEROUTE_API_PORT=str(port), **known) as pair,
         started_on(pair, tmp_path, {**stand_ins.settings, **known}) as workers,
     ):
-        calls.add_contact(workers.db, calls.MUM)
+        alert_calls.add_contact(workers.db, alert_calls.MUM)
         for queue in ("beat", "alarm", "default"):
             workers.start(queue)
-        alert_id = calls.raise_sos(workers.db)
-        stand_ins.recorder.wait(1, "sms", calls.MUM)
+        alert_id = alert_calls.raise_sos(workers.db)
+        stand_ins.recorder.wait(1, "sms", alert_calls.MUM)
         pair.primary.stop("immediate")
         began = time.monotonic()
         webhook = f"{public}/callbacks/twilio/sms#rc=5&rp=all"
-        reply = {"from": calls.MUM, "text": "OK", "url": webhook, "fallback": webhook}
+        reply = {"from": alert_calls.MUM, "text": "OK", "url": webhook, "fallback": webhook}
         answered = httpx.post(f"{stand_ins.url}/people/reply", json=reply, timeout=60).json()
         assert answered["status"] != 200, "nobody could take it"
         time.sleep(max(0, OUTAGE_S - (time.monotonic() - began)))

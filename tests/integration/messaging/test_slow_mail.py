@@ -5,8 +5,8 @@ from collections import Counter
 import pytest
 
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
+from tests.support.workers import Workers, wait_until
 
 LOOKS_S = 31
 CONTACTS = 9
@@ -16,23 +16,23 @@ CONTACTS = 9
 @pytest.mark.servers
 def test_a_slow_mail_server_gets_each_email_once_and_delays_no_sms(workers: Workers) -> None:
     for number in range(CONTACTS):
-        calls.add_contact(workers.db, f"ben{number}@mail.example", "email")
-    calls.add_contact(workers.db, calls.MUM)
+        alert_calls.add_contact(workers.db, f"ben{number}@mail.example", "email")
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     with StandIns() as stand_ins:
         workers.environment |= stand_ins.settings
         stand_ins.recorder.behave("slow", service="email", seconds=LOOKS_S)
-        alert_id = calls.raise_sos(workers.db)
+        alert_id = alert_calls.raise_sos(workers.db)
         for queue in ("alarm", "alarm", "beat"):
             workers.start(queue)
         stand_ins.recorder.wait(CONTACTS, "email")
-        wait_until(lambda: ("sms", "sent", 1) in calls.deliveries(workers.db, alert_id))
-        assert Counter(calls.deliveries(workers.db, alert_id)) == {
+        wait_until(lambda: ("sms", "sent", 1) in alert_calls.deliveries(workers.db, alert_id))
+        assert Counter(alert_calls.deliveries(workers.db, alert_id)) == {
             ("sms", "sent", 1): 1,
             ("email", "queued", 1): CONTACTS,
         }
         wait_until(
             lambda: (
-                Counter(calls.deliveries(workers.db, alert_id))
+                Counter(alert_calls.deliveries(workers.db, alert_id))
                 == {("sms", "sent", 1): 1, ("email", "sent", 1): CONTACTS}
             )
         )

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.serving import NO_REDIS
+from tests.support.workers import Workers, wait_until
 
 
 @pytest.mark.servers

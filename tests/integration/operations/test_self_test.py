@@ -10,12 +10,12 @@ import pytest
 
 from common.security import own_tokens, signing_keys
 from common.settings import Settings
-from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.http_server import respond, serve_http
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.serving import Api, serve
+from tests.support.workers import Workers, wait_until
 
 
 @pytest.fixture

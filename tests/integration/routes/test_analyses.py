@@ -8,7 +8,6 @@ import re
 import time
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
@@ -19,18 +18,19 @@ from psycopg.types.json import Jsonb
 from pytest_postgresql.executors import NoopExecutor
 
 from common.settings import settings
-from tests.integration.worker.conftest import Workers, wait_until
+from common.system.paths import REPOSITORY
 from tests.support.models import model_stand_in
 from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
 from tests.support.queries import call_as
 from tests.support.small_city import SOUTH, STEP, WEST, Row, build, commit_crimes
+from tests.support.workers import Workers, wait_until
 from worker.analyses import instructions, overnight
 from worker.analyses import writing as analyses
 from worker.runtime import database
 
 WALK = json.dumps({"type": "LineString", "coordinates": [[WEST, SOUTH], [WEST + 4 * STEP, SOUTH]]})
-MANUAL = Path(__file__).parents[3] / "docs/how-to/look-after-spending.md"
+MANUAL = REPOSITORY / "docs/how-to/look-after-spending.md"
 AT_HOME = dict(re.findall(r"^(SAFEROUTE_AI_\w+)=(\S+)", MANUAL.read_text(), re.MULTILINE))
 REAL_MODEL = os.environ.get("SAFEROUTE_TEST_MODEL_URL", "")
 OWN_SETTINGS = {name: os.environ[name] for name in AT_HOME if name in os.environ}

@@ -9,7 +9,7 @@ import pytest
 
 from ops.loading.streets import command as osm
 from routing.engine import Engine
-from tests.integration.test_route_engine import by_engine, by_postgresql, known
+from tests.integration.routes.test_route_engine import by_engine, by_postgresql, known
 from tests.support.osm_text import node, way, write_text
 from tests.support.postgres import owners_conninfo
 

@@ -12,11 +12,11 @@ import httpx
 import psycopg
 import pytest
 
-from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.queries import call_as
 from tests.support.route_engine import engine
+from tests.support.workers import Workers, wait_until
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"
 JOURNEY = "0192f0c1-0000-7000-8000-000000000001"

@@ -9,9 +9,9 @@ import pytest
 
 from common.settings import settings
 from tests.fixtures import vonage
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
 from tests.support.ports import free_port
+from tests.support.workers import Workers, wait_until
 from worker.__main__ import main
 from worker.runtime import database
 
@@ -47,8 +47,8 @@ def test_an_unsent_alert_shows_in_the_health_check_and_metrics(
     port = free_port()
     workers.start("beat", SAFEROUTE_WORKER_METRICS_PORT=str(port))
     assert check()[0] == 0
-    calls.add_contact(workers.db, calls.MUM)
-    calls.raise_sos(workers.db)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
+    alert_calls.raise_sos(workers.db)
     workers.db.execute(
         "update core.alert_deliveries set next_attempt_at = now() - interval '1 min' where tier = 1"
     )

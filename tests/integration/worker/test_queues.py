@@ -8,11 +8,11 @@ from contextlib import contextmanager
 import pytest
 
 from ops.servers import redis_cluster
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, end_sessions, wait_until
+from tests.support import alert_calls
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.waiting import PATIENCE_S
+from tests.support.workers import Workers, end_sessions, wait_until
 
 PROBE = "tests.integration.worker.probe"
 
@@ -64,8 +64,8 @@ def test_the_sweep_and_the_escalation_still_run_after_minutes_in_the_queue(
     workers: Workers,
 ) -> None:
     db = workers.db
-    calls.add_contact(db, calls.MUM)
-    calls.raise_sos(db)
+    alert_calls.add_contact(db, alert_calls.MUM)
+    alert_calls.raise_sos(db)
     db.execute("delete from pgmq.q_alarm")  # Only a sweep can now send the first tier.
     db.execute("update core.owed_messages set due_at = now() where kind = 'tier'")
     beat = workers.start("beat", SAFEROUTE_WORKER_METRICS_PORT=str(free_port()))

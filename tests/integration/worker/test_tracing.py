@@ -12,11 +12,11 @@ import pytest
 
 from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.worker import calls
-from tests.integration.worker.conftest import Workers, wait_until
+from tests.support import alert_calls
 from tests.support.collector import attributes, collector
 from tests.support.postgres import Primary
 from tests.support.serving import bearer, serve
+from tests.support.workers import Workers, wait_until
 
 POSITION = {"lon": -77.0312, "lat": 38.9045}
 
@@ -24,7 +24,7 @@ POSITION = {"lon": -77.0312, "lat": 38.9045}
 @contextmanager
 def platform(workers: Workers, primary: Primary, **settings: str) -> Iterator[httpx.Client]:
     """Run an API process and an alarm worker, and stop both so that they export their spans."""
-    calls.add_contact(workers.db, calls.MUM)
+    alert_calls.add_contact(workers.db, alert_calls.MUM)
     primary.let_in("authenticator")
     worker = workers.start("alarm", **settings)
     with (
@@ -38,7 +38,7 @@ def platform(workers: Workers, primary: Primary, **settings: str) -> Iterator[ht
 
 def raise_sos(client: httpx.Client, **headers: str) -> httpx.Response:
     body = {"alert_id": str(uuid.uuid4()), "message": "by the river", **POSITION}
-    headers |= bearer(sub=calls.ZOE)
+    headers |= bearer(sub=alert_calls.ZOE)
     return client.post("/rpc/raise_sos", json=body, headers=headers).raise_for_status()
 
 
@@ -81,12 +81,20 @@ def test_one_trace_has_the_call_every_provider_the_retry_and_the_next_tier(worke
         (1, 2, "send vonage", False),
     ]
     assert (2, 1, "send voice", False) in sends
-    for secret in (calls.MUM[1:], calls.ZOE, "77.03", "38.90", "river", "alert#", stand_ins.url):
+    for secret in (
+        alert_calls.MUM[1:],
+        alert_calls.ZOE,
+        "77.03",
+        "38.90",
+        "river",
+        "alert#",
+        stand_ins.url,
+    ):
         assert secret not in str(spans)
 
 
 def test_a_trackers_sos_is_traced_until_its_walker_is_erased(workers, primary, recorder):
-    key = calls.call(workers.db, "add_tracker", uuid.uuid4(), "Phone")["key"]
+    key = alert_calls.call(workers.db, "add_tracker", uuid.uuid4(), "Phone")["key"]
     with (
         collector() as (address, spans),
         platform(workers, primary, SAFEROUTE_OTLP_ENDPOINT=address) as client,
@@ -96,7 +104,7 @@ def test_a_trackers_sos_is_traced_until_its_walker_is_erased(workers, primary, r
     traces = {span.name: span.trace_id for span in spans}
     assert traces["send twilio"] == traces["POST /track"]
     assert key not in str(spans)
-    workers.db.execute("select core.erase_alerts(%s, 1)", [calls.ZOE])
+    workers.db.execute("select core.erase_alerts(%s, 1)", [alert_calls.ZOE])
     assert workers.db.execute("select traceparent from core.alerts").fetchall() == [(None,)]
 
 

@@ -1,4 +1,4 @@
--- The privileges of a contact who has no account, only the link from their invitation. tests/sql/contacts/contact.sql
+-- The privileges of a contact who has no account, only the link from their invitation. tests/sql/people/contacts/contact.sql
 -- covers what they can do.
 select plan(8);
 

@@ -3,11 +3,11 @@ import json
 import re
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 from common.system.logs import EVENT, REDACTED, redacted
+from common.system.paths import REPOSITORY
 
 TOKEN = "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIwMTkyIn0.c2lnbmF0dXJlLW9mLXRoZS10b2tlbg"
 
@@ -132,7 +132,7 @@ def test_every_log_call_begins_with_an_event_name() -> None:
     messages = {
         f"{path}:{node.lineno}": getattr(node.args[1 if found[2] == "log" else 0], "value", "")
         for package in ("api", "common", "ops", "routing", "worker")
-        for path in (Path(__file__).parents[2] / package).rglob("*.py")
+        for path in (REPOSITORY / package).rglob("*.py")
         if "logging" in (source := path.read_text())
         for node in ast.walk(ast.parse(source))
         if isinstance(node, ast.Call) and (found := log_call.search(ast.unparse(node.func)))

@@ -13,7 +13,7 @@ from ops.servers import sizing
 from ops.servers.counts import Counts
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here
-from tests.unit.test_public_options import URL, file
+from tests.unit.operations.test_public_options import URL, file
 
 __all__ = ["file"]
 TWO_HOSTS = '[stateless.hosts]\ns1 = "10.77.0.31"\ns2 = "10.77.0.32"\n'

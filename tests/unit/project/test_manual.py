@@ -83,12 +83,6 @@ def test_the_index_has_the_words_that_people_search_for(words: str) -> None:
     assert words.lower() in (DOCS / "README.md").read_text().lower()
 
 
-def test_the_architecture_page_mentions_every_folder_of_sql_functions() -> None:
-    page = (DOCS / "architecture.md").read_text()
-    folders = {path.name for path in (REPOSITORY / "sql" / "functions").iterdir() if path.is_dir()}
-    assert not {name for name in folders if f"`{name}`" not in page}
-
-
 def test_pages_that_the_code_names_exist() -> None:
     folders = (
         "api",

@@ -3,7 +3,7 @@
 import pytest
 
 from ops.loading.feeds import catalogue, web
-from tests.integration.feeds.town import ROWS, TOWN
+from tests.integration.crime.feeds.town import ROWS, TOWN
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.portals import ADDRESSES, place, serving
 from tests.support.small_map import FOOTWAY, GRID, write_map

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from ops.loading.feeds import web
-from tests.integration.feeds.town import CRIMES, ROWS, TOWN, WRITTEN
+from tests.integration.crime.feeds.town import CRIMES, ROWS, TOWN, WRITTEN
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.portals import ADDRESSES, Answer, as_csv, place
 from tests.support.small_map import GRID, write_map

@@ -9,7 +9,7 @@ from itertools import count
 import pytest
 
 from ops.loading.feeds import months, police_uk
-from tests.integration.feeds.town import CRIMES, ROWS, WRITTEN
+from tests.integration.crime.feeds.town import CRIMES, ROWS, WRITTEN
 from tests.support.portals import ADDRESSES, Answer, as_csv
 from tests.support.serve_portals import serve_washington
 from tests.support.shared import shared

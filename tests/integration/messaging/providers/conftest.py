@@ -7,7 +7,7 @@ import pytest
 from pytest_postgresql.executors import NoopExecutor
 
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.providers.messages import settings_of
+from tests.integration.messaging.providers.messages import settings_of
 from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
 from worker.channels import Channels

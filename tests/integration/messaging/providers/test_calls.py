@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.integration.providers.messages import PHONE, PUBLIC, a_message
+from tests.integration.messaging.providers.messages import PHONE, PUBLIC, a_message
 from tests.support.waiting import eventually
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.providers.messages import MAILBOX, a_message, settings_of
+from tests.integration.messaging.providers.messages import MAILBOX, a_message, settings_of
 from worker.channels import Sent
 from worker.channels.clients import channels_of
 from worker.outside.errors import RefusedError, TryAgainError

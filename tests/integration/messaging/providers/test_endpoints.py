@@ -8,7 +8,7 @@ import httpx
 import pytest
 from wcwidth import iter_graphemes
 
-from tests.integration.providers.messages import a_browser, a_hook, a_message, to
+from tests.integration.messaging.providers.messages import a_browser, a_hook, a_message, to
 from worker.channels import Sent
 from worker.outside.errors import RefusedError, TryAgainError
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.integration.providers.messages import a_message, settings_of
+from tests.integration.messaging.providers.messages import a_message, settings_of
 from worker.channels.clients import channels_of
 from worker.outside.errors import RefusedError, TryAgainError
 

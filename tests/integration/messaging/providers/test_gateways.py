@@ -9,7 +9,7 @@ import pytest
 
 from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.providers.messages import MAILBOX, PHONE, a_message, settings_of
+from tests.integration.messaging.providers.messages import MAILBOX, PHONE, a_message, settings_of
 from tests.support.http_server import respond, serve_http
 from tests.support.ports import free_port
 from worker.channels import Channels, Sent

@@ -13,7 +13,7 @@ from ops.deployment.checklist import probes, providers
 from tests.fixtures import telegram
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
-from tests.integration.providers.messages import settings_of
+from tests.integration.messaging.providers.messages import settings_of
 from tests.support.certificates import write_certificate
 from tests.support.http_server import respond, serve_http
 from tests.support.ports import free_port

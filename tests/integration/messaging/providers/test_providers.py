@@ -9,7 +9,7 @@ import pytest
 
 from tests.fixtures.recorder import SERVICES
 from tests.fixtures.twilio import ACCOUNT, NUMBER
-from tests.integration.providers.messages import PHONE, a_message, settings_of, to
+from tests.integration.messaging.providers.messages import PHONE, a_message, settings_of, to
 from worker.channels import Message
 from worker.channels.clients import channels_of
 from worker.outside.errors import RefusedError, TryAgainError

@@ -11,7 +11,7 @@ from xml.etree import ElementTree
 import pytest
 
 from tests.fixtures.twilio import NUMBER
-from tests.integration.providers.messages import PHONE, PUBLIC, a_message, settings_of
+from tests.integration.messaging.providers.messages import PHONE, PUBLIC, a_message, settings_of
 from worker.channels import Message, Sent
 from worker.channels.clients import channels_of
 from worker.outside.errors import BlockedError, RefusedError, TryAgainError

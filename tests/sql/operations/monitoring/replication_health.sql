@@ -1,5 +1,5 @@
 -- Tests the views that report the health of this server's standbys, using replication slots with no standby connected.
--- tests/integration/test_replication.py covers standbys that are streaming.
+-- tests/integration/operations/test_replication.py covers standbys that are streaming.
 select plan(10);
 
 -- Returns the state and problems of one slot. Other slots are ignored, because other tests may stream from this server.
