@@ -36,7 +36,7 @@ from ops.loading.crimes import loading as crime_import
 from ops.loading.demo import command as demo_files
 from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
-from tests import tiers
+from tests import domains, tiers
 from tests.support import leftovers, skips
 from tests.support import people as town
 from tests.support.postgres import (
@@ -75,6 +75,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--tier", choices=("first", "second"), help="run the tests of `make test`, or the others"
     )
+    parser.addoption("--domain", choices=domains.DOMAINS, help="run the tests of one domain")
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -141,6 +142,7 @@ def pytest_configure(config: pytest.Config) -> None:
     """
     config.pluginmanager.register(skips)
     config.pluginmanager.register(tiers)
+    config.pluginmanager.register(domains)
     if not hasattr(config, "workerinput"):
         end_killed_runs()
         # OpenBLAS would stop and restart its threads at every fork, and they spin while they wait.

@@ -17,6 +17,7 @@ DOCS = REPOSITORY / "docs"
 PAGES = [
     *sorted(REPOSITORY.glob("*.md")),
     REPOSITORY / "deploy/README.md",
+    REPOSITORY / "sql/README.md",
     *sorted(REPOSITORY.glob("bench/*/README.md")),
     *sorted(DOCS.rglob("*.md")),
 ]
