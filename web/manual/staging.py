@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+from itertools import pairwise
 from pathlib import Path
 
 import mermaidx
@@ -14,6 +15,8 @@ from web.manual.navigation import entries, staged_name
 
 _UNSEARCHED = (manual.FRONT_PAGE, "CHANGELOG.md", "bench/")
 """These pages mention every subject, and would hide the page that explains it."""
+_LONG_CELL = 30
+"""A table's cell with more characters than this gets a minimum width."""
 
 
 class Stage:
@@ -60,7 +63,11 @@ class Stage:
             return self._diagram(page, node)
         if node.type == "fence":
             return f"{node.markup}{node.info}\n{node.content}{node.markup}"
-        return manual.render(node.to_tokens())
+        tokens = node.to_tokens()
+        for cell, inline in pairwise(tokens):
+            if cell.type == "td_open" and len(manual.text_of(inline.children or [])) > _LONG_CELL:
+                cell.attrSet("class", "long")
+        return manual.render(tokens)
 
     def _diagram(self, page: str, node: SyntaxTreeNode) -> str:
         """Draw a Mermaid diagram now, because the theme would load Mermaid from another server."""

@@ -12,8 +12,10 @@ theme:
   favicon: icon.svg
   features: [navigation.tabs, navigation.sections, navigation.path, content.code.copy]
   palette:
+    # The theme stores the choice of the first visit. Without this entry, it would stay light when a phone turns dark.
+    - { media: "(prefers-color-scheme)", toggle: { icon: lucide/sun-moon, name: Light colours } }
     - { media: "(prefers-color-scheme: light)", scheme: default, toggle: { icon: lucide/moon, name: Dark colours } }
-    - { media: "(prefers-color-scheme: dark)", scheme: slate, toggle: { icon: lucide/sun, name: Light colours } }
+    - { media: "(prefers-color-scheme: dark)", scheme: slate, toggle: { icon: lucide/sun, name: Colours of the device } }
 markdown_extensions:
   - attr_list
   - pymdownx.highlight

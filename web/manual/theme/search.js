@@ -4,10 +4,12 @@ export {};
 
 // Pagefind finds only pages with every word of a query, so the words that merely make it a question are dropped.
 const FILLERS = new Set("a an are can do does how i if is it me my of our should the to we what when where which who why".split(" "));
+// People type "didn't" or "won't", which the manual spells out.
+const CONTRACTION = /n['’]t$/i;
 
 /** @param {string} query */
 function withoutFillers(query) {
-  const words = query.split(/\s+/).filter((word) => !FILLERS.has(word.toLowerCase()));
+  const words = query.split(/\s+/).filter((word) => !FILLERS.has(word.toLowerCase()) && !CONTRACTION.test(word));
   return query.startsWith('"') ? query : words.join(" ") || query;
 }
 
