@@ -14,6 +14,10 @@ QUESTIONS = {
     "delete my account": "reference/auth",
     "panic button": "reference/alerts",
     "sms not arriving": "how-to/look-after-dead-letters",
+    "false alarm": "how-to/look-after-alerts",
+    "site is down": "how-to/troubleshoot",
+    "logout": "reference/auth",
+    "change a default": "how-to/change-a-rule",
     "GDPR": "how-to/erase-or-export-a-person",
     "firewall": "repository/deploy/index",
     "SR070": "reference/limits",
@@ -41,6 +45,14 @@ async def test_an_engineer_navigates_to_the_diagrams(page: Page) -> None:
         await page.get_by_role("navigation").get_by_role("link", name=link).first.click()
         await expect(page.get_by_role("heading", level=1)).to_contain_text(heading)
         await expect(page.locator("article img").first).not_to_have_js_property("naturalWidth", 0)
+
+
+async def test_the_site_turns_dark_with_the_device(page: Page) -> None:
+    await page.goto("./")
+    await expect(page.locator("body")).to_have_attribute("data-md-color-scheme", "default")
+    await page.emulate_media(color_scheme="dark")
+    await page.reload()
+    await expect(page.locator("body")).to_have_attribute("data-md-color-scheme", "slate")
 
 
 async def test_people_find_pages_with_their_own_words_on_a_phone(page: Page) -> None:
