@@ -1,6 +1,5 @@
 create or replace function core.try_code(p_user_id uuid, p_code text) returns text
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_settings core.alert_settings;

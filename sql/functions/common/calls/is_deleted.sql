@@ -1,6 +1,5 @@
 create or replace function core.is_deleted(p_user_id uuid) returns boolean
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return exists (

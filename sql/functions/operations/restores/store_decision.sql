@@ -2,7 +2,6 @@ create or replace function core.store_decision(
     p_table text, p_key jsonb, p_user_id uuid, p_action text, p_values jsonb
 ) returns void
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_now constant timestamptz := clock_timestamp();

@@ -1,6 +1,5 @@
 create or replace function core.unreachable_addresses(p_user_id uuid) returns json
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     -- Every call on a watch asks, and starting the query below costs more than this test.

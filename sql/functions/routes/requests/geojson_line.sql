@@ -1,6 +1,5 @@
 create or replace function core.geojson_line(p_geojson text) returns geometry
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_geometry jsonb;

@@ -1,6 +1,5 @@
 create or replace function core.read_route(p_route text) returns geometry
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_line geometry;

@@ -3,7 +3,6 @@ create or replace function core.check_in(
     p_expected_at timestamptz default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_watch core.watches := core.own_watch(p_user_id, p_journey_id);

@@ -47,6 +47,10 @@ begin
     if (select count(*) from core.geofences as g where g.journey_id = p_journey_id) > 20 then
         perform core.fail('SR097', 'A walk can have at most 20 geofences.');
     end if;
+    if v_watch.skipped_look_at < v_watch.next_look_at then
+        v_watch.next_look_at := v_watch.skipped_look_at;
+        perform core.store_watch(v_watch);
+    end if;
     return core.geofences_of(v_watch);
 end
 $$;

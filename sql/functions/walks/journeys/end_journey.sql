@@ -6,7 +6,6 @@ create or replace function core.end_journey(
     p_code text default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_journey core.journeys;

@@ -1,6 +1,5 @@
 create or replace function core.own_journey(p_user_id uuid, p_journey_id uuid) returns core.journeys
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_journey core.journeys;

@@ -9,7 +9,6 @@ create or replace function core.start_journey(
     p_time_zone text default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_origin geometry := core.position(p_from_lon, p_from_lat);

@@ -1,6 +1,5 @@
 create or replace function core.last_shown_point(p_points core.journey_points[]) returns core.journey_points
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_newest core.journey_points;

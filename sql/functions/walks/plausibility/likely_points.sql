@@ -1,6 +1,5 @@
 create or replace function core.likely_points(p_places geometry[], p_times timestamptz[]) returns boolean[]
 language plpgsql immutable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- The highest speed that we consider possible, in m/s. It exceeds that of nearly every train.

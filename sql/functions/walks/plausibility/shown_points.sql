@@ -1,7 +1,6 @@
 create or replace function core.shown_points(p_places geometry[], p_times timestamptz[], p_accuracies real[])
 returns boolean[]
 language plpgsql immutable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_are_shown boolean [] := core.plausible_points(p_places, p_times, p_accuracies);

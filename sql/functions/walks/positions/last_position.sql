@@ -1,6 +1,5 @@
 create or replace function core.last_position(p_user_id uuid, p_journey_id uuid) returns core.journey_points
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_journey core.journeys;

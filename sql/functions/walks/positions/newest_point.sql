@@ -1,6 +1,5 @@
 create or replace function core.newest_point(p_journey core.journeys) returns core.journey_points
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_points core.journey_points [] := core.recent_points(p_journey, clock_timestamp() + core.clock_tolerance(), false);

@@ -4,6 +4,8 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 set constraint_exclusion = 'off'
+set enable_sort = 'off'
+set jit = 'off'
 set max_parallel_workers_per_gather = '0'
 as $$
 declare
@@ -17,13 +19,14 @@ begin
         from (
             select p as point
             from core.journey_points as p
-            where p.journey_id = p_journey.journey_id
+            where p.journey_id = any(array[p_journey.journey_id])
                 and p.recorded_at >= v_since
                 and p.recorded_at < p_journey.points_until
                 and p.recorded_at <= p_until
                 and p.cell = any(p_journey.cells)
                 and (not p_only_usable or core.position_quality(p.accuracy_m) in ('good', 'poor'))
-            order by p.recorded_at desc
+            -- As in core.unseen_points, only the primary key gives this order, so that ten rows are read.
+            order by p.journey_id desc, p.recorded_at desc
             limit 10
         ) as n
         order by (n.point).recorded_at

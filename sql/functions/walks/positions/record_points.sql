@@ -20,6 +20,7 @@ declare
     v_found_times tstzmultirange;
     v_accepted bigint;
     v_newest core.journey_points [];
+    v_battery_pct real;
     v_live core.journey_points;
     v_quarantined json := '[]';
 begin
@@ -39,7 +40,7 @@ begin
                 from core.correct_clock(v_journey, v_readable, p_now) as c;
                 v_storable := coalesce(core.points_within(v_readable, v_times), v_readable);
             end if;
-            select s.accepted, s.newest into v_accepted, v_newest
+            select s.accepted, s.newest, s.least_battery_pct into v_accepted, v_newest, v_battery_pct
             from core.store_points(p_user_id, p_journey_id, v_storable, v_since, v_until, v_near) as s;
             -- If the phone's clock turns out to be fast, raise an error to roll back the insert, and retry with
             -- corrected times. Checking before the insert would parse every batch twice.
@@ -79,6 +80,9 @@ begin
             1, v_live.journey_id, v_live.user_id, v_live.recorded_at, v_live.cell, v_live.geom, v_live.speed_mps,
             v_live.accuracy_m, v_live.battery_pct
         )::core.uploaded_point]);
+        if core.is_urgent_point(v_battery_pct, v_newest[cardinality(v_newest)].recorded_at - p_now) then
+            perform core.note_urgent_walks(array[p_journey_id]);
+        end if;
     end if;
     if v_accepted < v_points then
         v_quarantined := core.quarantine_points(

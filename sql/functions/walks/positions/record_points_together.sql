@@ -15,6 +15,7 @@ declare
     v_points core.uploaded_point [];
     v_widening core.uploaded_point [];
     v_newest core.uploaded_point [];
+    v_urgent_ids uuid [];
 begin
     if not has_function_privilege('authenticated', 'api.record_points(uuid, json)', 'execute') then
         return array_fill(null::text, array[cardinality(p_user_ids)]);
@@ -36,8 +37,10 @@ begin
         begin
             select
                 array_agg(c.point), array_agg(c.point) filter (where c.widens_journey),
-                array_agg(c.point) filter (where c.is_live), v_may_repeat or bool_or(c.is_late)
-            into v_points, v_widening, v_newest, v_may_repeat
+                array_agg(c.point) filter (where c.is_live), v_may_repeat or bool_or(c.is_late),
+                array_agg((c.point).journey_id)
+                filter (where core.is_urgent_point((c.point).battery_pct, (c.point).recorded_at - now()))
+            into v_points, v_widening, v_newest, v_may_repeat, v_urgent_ids
             from core.judge_calls(v_user_ids, v_calls, v_times) as c;
             v_answers := core.store_calls(cardinality(p_user_ids), v_points, v_may_repeat);
             exit;
@@ -71,6 +74,9 @@ begin
         order by p.journey_id;
     end if;
     perform core.publish_positions(v_newest);
+    if v_urgent_ids is not null then
+        perform core.note_urgent_walks(v_urgent_ids);
+    end if;
     return v_answers;
 end
 $$;

@@ -1,7 +1,6 @@
 create or replace function core.store_calls(p_count integer, p_points core.uploaded_point[], p_may_repeat boolean)
 returns text[]
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_repeated integer[] := '{}';

@@ -2,7 +2,6 @@ create or replace function core.share_journey(
     p_user_id uuid, p_journey_id uuid, p_expires_in interval, p_precision text, p_show_route boolean default false
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_journey core.journeys := core.hold_journey(p_user_id, p_journey_id);

@@ -27,7 +27,7 @@ begin
         next_look_at = n.next_look_at,
         failed_at = n.failed_at,
         answer_by = n.answer_by, heard_elsewhere_at = n.heard_elsewhere_at, last_leg = n.last_leg, stop_m = n.stop_m,
-        stop_since = n.stop_since, nearest_m = n.nearest_m
+        stop_since = n.stop_since, nearest_m = n.nearest_m, skipped_look_at = n.skipped_look_at
     from unnest(p_watches) as n
     where w.journey_id = n.journey_id and w.ended_at is null;
 end

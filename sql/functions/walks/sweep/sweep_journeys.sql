@@ -1,6 +1,8 @@
 create or replace function core.sweep_journeys(p_now timestamptz, p_limit integer) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
+set enable_seqscan = 'off'
+set jit = 'off'
 as $$
 declare
     c_most_points constant integer := 1000;
@@ -21,6 +23,7 @@ declare
     v_changed integer := 0;
     v_failed integer := 0;
 begin
+    perform core.restore_skipped_looks();
     select
         coalesce(array_agg(w), '{}'), array_agg(w.journey_id),
         -- The positions of a planned watch are not read yet.
@@ -30,7 +33,9 @@ begin
     from core.claim_watches(v_now, p_limit) as w;
     -- A watch's row is wide, so it stays out of this query, each step of which would copy it.
     for v_due in
-        select w.nth::integer, f.geofences, n.points
+        select
+            w.nth::integer, f.geofences, n.points,
+            (select l.urgent_since is null from core.live_positions as l where l.journey_id = w.journey_id) as is_calm
         from unnest(v_journey_ids) with ordinality as w (journey_id, nth)
         left join core.unseen_points(v_journey_ids, v_heard_at, v_now, c_most_points) as n on w.journey_id = n.journey_id
         left join (
@@ -60,10 +65,14 @@ begin
             if v_due.points is not null then
                 v_watch := core.apply_points_to_watch(v_watch, v_due.geofences, v_due.points, v_now);
             end if;
+            v_watch.skipped_look_at := null;
             if v_watch.state <> 'ended' and cardinality(v_due.points) = c_most_points then
                 -- More positions are waiting. Read them at once, and do not judge the walk by the older ones.
                 v_watch.next_look_at := v_now;
                 v_is_more := true;
+            elsif (v_due.is_calm and v_due.geofences is null) is true and core.may_skip_look(v_watch, v_soon) then
+                v_watch.skipped_look_at := v_soon;
+                v_watch.next_look_at := v_soon + interval '15 seconds';
             elsif core.has_nothing_due(v_watch, v_soon) then
                 v_watch.next_look_at := v_soon;
             elsif v_watch.state <> 'ended' then
@@ -107,11 +116,11 @@ begin
     end loop;
     perform core.store_watches(v_checked);
     if p_now is null and not v_is_more then
-        -- A running watch is checked every 15 s, so a later check was planned by a former primary whose clock was fast.
+        -- A running watch is checked within 30 s, so a former primary with a fast clock planned a later check.
         update core.watches as w set next_look_at = v_now
         where w.journey_id = any(array(
             select i.journey_id from core.watches as i
-            where i.next_look_at > v_now + interval '30 seconds' and i.state <> 'planned'
+            where i.next_look_at > v_now + interval '35 seconds' and i.state <> 'planned'
             for no key update skip locked
         ));
     end if;

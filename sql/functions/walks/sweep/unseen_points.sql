@@ -16,6 +16,9 @@ declare
     v_after timestamptz [];
     v_all_cells text [];
 begin
+    if p_journey_ids is null then
+        return;
+    end if;
     -- Put the days and cells into variables, so that the second query plans only their partitions. Planning all
     -- partitions takes about a second in a large city.
     select array_agg(u.journey_id), array_agg(j.cell), array_agg(j.after), min(j.after), array_agg(distinct j.cell)

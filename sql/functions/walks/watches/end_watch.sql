@@ -2,7 +2,6 @@ create or replace function core.end_watch(
     p_journey core.journeys, p_has_arrived boolean, p_code text, p_now timestamptz
 ) returns boolean
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_watch core.watches;

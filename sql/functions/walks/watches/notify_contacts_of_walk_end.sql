@@ -1,6 +1,5 @@
 create or replace function core.notify_contacts_of_walk_end(p_watch core.watches, p_template text, p_now timestamptz) returns text
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_is_told boolean;

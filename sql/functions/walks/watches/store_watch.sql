@@ -55,6 +55,7 @@ begin
         note = p_watch.note,
         kept_notes = p_watch.kept_notes,
         told = p_watch.told,
+        skipped_look_at = p_watch.skipped_look_at,
         -- A large geometry is stored out of line (TOAST), and assigning an equal copy would write it again.
         route = case when w.route = p_watch.route then w.route else p_watch.route end,
         route_m = case when w.route_m = p_watch.route_m then w.route_m else p_watch.route_m end,

@@ -1,6 +1,5 @@
 create or replace function core.walk_ended_at(p_journey core.journeys) returns timestamptz
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return least(

@@ -14,7 +14,6 @@ create or replace function core.watch_journey(
     p_still_after interval default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_journey core.journeys;

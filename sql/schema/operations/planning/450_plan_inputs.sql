@@ -69,7 +69,7 @@ insert into core.plan_inputs (name, low, likely, high, unit, meaning, source, as
 ('primary_us_a_commit', 652, 1300, 2610, 'µs CPU', 'The primary''s CPU per transaction that stores positions.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('primary_us_a_post', 30, 50, 300, 'µs CPU', 'The primary''s CPU per upload within that transaction.', 'bench/ingest, commit eea2101c', '2026-12-18', false),
 ('primary_us_a_position', 58.5, 117, 237, 'µs CPU', 'The primary''s CPU per stored position.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
-('primary_us_a_walk', 0, 84.5, 169, 'µs CPU a second', 'The primary''s CPU per watched walk. Workers check each one every 15 seconds.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
+('primary_us_a_walk', 0, 84.5, 169, 'µs CPU a second', 'The primary''s CPU per watched walk. Workers check each one every 15 or 30 seconds.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('primary_us_a_write', 1640, 3280, 6570, 'µs CPU', 'The primary''s CPU per writing call, apart from uploads.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('primary_us_a_message', 8420, 16800, 33700, 'µs CPU', 'The primary''s CPU per SMS, call or e-mail of an alert.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('commit_ms', 1.29, 2.59, 5.17, 'ms', 'The duration of a transaction that stores positions. Uploads that arrive meanwhile share the next one.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),

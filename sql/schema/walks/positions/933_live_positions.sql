@@ -7,7 +7,8 @@ create table if not exists core.live_positions (
     recorded_at timestamptz not null,
     geom geometry (point, 4326) not null,
     speed_mps real,
-    accuracy_m real
+    accuracy_m real,
+    urgent_since timestamptz
 )
 -- Every upload rewrites a row. Free space in the page allows HOT updates, which touch no index.
 with (fillfactor = 50);
@@ -18,6 +19,8 @@ comment on column core.live_positions.recorded_at is 'When the position was reco
 comment on column core.live_positions.geom is 'The position, WGS 84.';
 comment on column core.live_positions.speed_mps is 'Speed in metres per second, as reported by the phone.';
 comment on column core.live_positions.accuracy_m is 'Accuracy in metres, as reported by the phone.';
+comment on column core.live_positions.urgent_since is 'When the walk first sent a position for which core.is_urgent_point holds. From then on, the sweep skips no check of its watch.';
+create index if not exists live_positions_urgent on core.live_positions (urgent_since) where urgent_since is not null;
 create index if not exists live_positions_user on core.live_positions (user_id);
 
 grant select, insert, update, delete on core.live_positions to saferoute_api;

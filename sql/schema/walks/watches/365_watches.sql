@@ -59,12 +59,13 @@ create table if not exists core.watches (
     note text,
     kept_notes text[],
     told text,
+    skipped_look_at timestamptz,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
 )
--- Every check of a walk updates its row. Leave free space in each page for these updates, and store the route out of
--- line (TOAST), so that a check need not read or write the route.
+-- Every check of a walk updates its row. Leave free space in each page for these updates, and store a long route
+-- out of line (TOAST), so that a check need not write it.
 with (fillfactor = 70, toast_tuple_target = 128);
 comment on table core.watches is 'Watched walks. Only core.with_watch_event changes a watch''s state.';
 comment on column core.watches.journey_id is 'The walk.';
@@ -125,6 +126,7 @@ comment on column core.watches.is_riding is 'Whether the walker is in a vehicle.
 comment on column core.watches.note is 'The walker''s note, such as a number plate. Contacts see it only in an alert.';
 comment on column core.watches.kept_notes is 'The notes that were replaced or removed once she had been late. An alert still shows them, because somebody else may have held the phone.';
 comment on column core.watches.told is 'The message that contacts were sent when the watch ended, as core.told_at_end names it; null if there was none.';
+comment on column core.watches.skipped_look_at is 'The time of the regular check that the sweep leaves out (see core.may_skip_look); null if it leaves out none.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 create index if not exists watches_user on core.watches (user_id);
