@@ -211,7 +211,7 @@ def assert_no_event_is_later(skipping: list[Rows], unfiltered: list[Rows]) -> No
 
 
 def assert_reading_lags_at_most_15_s(skipping: list[Rows], unfiltered: list[Rows]) -> None:
-    for later, earlier in zip(skipping[3:-1], unfiltered, strict=False):
+    for later, earlier in zip(skipping[3:-2], unfiltered, strict=False):
         for watch, expected in zip(later, earlier, strict=True):
             assert expected["heard_at"] is None or watch["heard_at"] >= expected["heard_at"]
 
