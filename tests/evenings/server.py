@@ -36,6 +36,7 @@ class Server(Catalogue):
         database.execute((Path(__file__).parent / "server.sql").read_bytes())
         database.add_notice_handler(self._note)
         cleaner.execute("set session_replication_role = replica")  # The ledgers refuse deletions.
+        cleaner.execute("set evening.now = 0")  # Deleting a walk is noted for the live gateways.
         self.all_transitions = [name for (name,) in database.execute(_TRANSITIONS)]
 
     def clear(self) -> None:
