@@ -12,10 +12,7 @@ declare
     v_found_times tstzmultirange;
     v_may_repeat boolean := false;
     v_answers text [];
-    v_points core.uploaded_point [];
-    v_widening core.uploaded_point [];
-    v_newest core.uploaded_point [];
-    v_urgent_ids uuid [];
+    v_judged record;
 begin
     if not has_function_privilege('authenticated', 'api.record_points(uuid, json)', 'execute') then
         return array_fill(null::text, array[cardinality(p_user_ids)]);
@@ -35,14 +32,9 @@ begin
     -- Nearly every group is stored on the first attempt. After an error, retry without the calls that caused it.
     loop
         begin
-            select
-                array_agg(c.point), array_agg(c.point) filter (where c.widens_journey),
-                array_agg(c.point) filter (where c.is_live), v_may_repeat or bool_or(c.is_late),
-                array_agg((c.point).journey_id)
-                filter (where core.is_urgent_point((c.point).battery_pct, (c.point).recorded_at - now()))
-            into v_points, v_widening, v_newest, v_may_repeat, v_urgent_ids
-            from core.judge_calls(v_user_ids, v_calls, v_times) as c;
-            v_answers := core.store_calls(cardinality(p_user_ids), v_points, v_may_repeat);
+            v_judged := core.judge_calls(v_user_ids, v_calls, v_times);
+            v_may_repeat := v_may_repeat or v_judged.has_late is true;
+            v_answers := core.store_calls(cardinality(p_user_ids), v_judged.points, v_may_repeat);
             exit;
         exception
             -- A point was sent again that is newer than the live position, for example because it is inaccurate.
@@ -67,15 +59,15 @@ begin
         end;
     end loop;
     -- Update the journeys in id order, or two concurrent runs of this function could deadlock.
-    if v_widening is not null then
+    if v_judged.widening is not null then
         perform core.widen_journey(p.journey_id, min(p.recorded_at), max(p.recorded_at), array_agg(distinct p.cell))
-        from unnest(v_widening) as p
+        from unnest(v_judged.widening) as p
         group by p.journey_id
         order by p.journey_id;
     end if;
-    perform core.publish_positions(v_newest);
-    if v_urgent_ids is not null then
-        perform core.note_urgent_walks(v_urgent_ids);
+    perform core.publish_positions(v_judged.newest);
+    if v_judged.urgent_ids is not null then
+        perform core.note_urgent_walks(v_judged.urgent_ids);
     end if;
     return v_answers;
 end
