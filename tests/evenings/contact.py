@@ -178,6 +178,7 @@ class Contact:
             alert = self.record.sent(about, ALARMS)[-1].alert
             # During her own silent alert she gets no answer, and looks at the page instead.
             page = {} if heard.text else self.server.call("api.alert_by_link", token=message.token)
+            alert = page.get("alert_id", alert)  # Her link may be that of an earlier alarm.
             if "alarm is closed" in heard.text or page.get("ended_at"):
                 self.evening.note("closed", about, who=self.name, alert=alert, is_over=True, by=by)
             elif f"{about} is safe, close it here" in heard.text:

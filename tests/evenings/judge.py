@@ -252,7 +252,9 @@ def home_wakes_nobody(r: Record, her: str) -> Findings:
         )
     for went_in in r.of(her, "went_in"):
         wants_time = any(f.wants_time for f in r.of(her, "checked_in"))
-        if not (calls or wants_time or r.sent(her, ALARMS, until=went_in.at)):
+        # An outage can hold back the messages of an alarm that was raised before she went in.
+        was_raised = any((m.says_at or m.at) <= went_in.at for m in r.sent(her, ALARMS))
+        if not (calls or wants_time or was_raised):
             yield not r.sent(her, ALARMS), "she was seen going in, and raised an alarm", went_in.at
     for ride in r.of(her, "set_out"):
         if ride.is_ride and not ride.is_wrong_way and not r.sent(her, WARNINGS, until=ride.at):
