@@ -80,14 +80,14 @@ def _results(commit: str, ours: list[Bill], theirs: list[Bill]) -> Iterator[Resu
     ):
         pairs = [(a[step][key], b[step][key]) for a, b in zip(ours, theirs, strict=True)]
         yield _compared(measure, unit, f"commit {commit}", pairs, goal)
-    for bills, suffix, bound in ((ours, "", "<= 3"), (theirs, f", at commit {commit}", None)):
+    for bills, prefix, bound in ((ours, "", "<= 3"), (theirs, f"commit {commit}: ", None)):
         for part, key in (
             ("database CPU of the call", API_CPU),
             ("database CPU of the messages", WORKER_CPU),
             ("response time", RESPONSE),
         ):
             pairs = [(bill[FIRST][key], bill[WARM][key]) for bill in bills]
-            measure = f"first SOS after a restart: {part}{suffix}"
+            measure = f"{prefix}first SOS after a restart: {part}"
             yield _compared(measure, "ms", "a warm SOS", pairs, bound)
 
 

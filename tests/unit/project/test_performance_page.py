@@ -43,7 +43,7 @@ def test_an_answer_takes_its_figure_load_and_machines_from_the_results(tmp_path)
 
 
 def test_the_load_of_an_sos_comes_from_the_name_of_its_measure(tmp_path):
-    measure = "median of runs: call until its texts are at the provider, p99, at 7 SOS a second"
+    measure = "call until its texts are at the provider, p99, at 7 SOS a second"
     record(tmp_path, "alerts", Result(measure, 90, "ms"))
     assert "**Load:** 7 SOS a second," in performance.page(tmp_path)
 
