@@ -45,12 +45,7 @@ def one_run(given: argparse.Namespace) -> list[Result]:
 def medians(runs: list[list[Result]]) -> list[Result]:
     """Return the median over the runs of the saturation, and of each latency that has a goal."""
     return [
-        replace(
-            same[0],
-            measure=f"median of runs: {same[0].measure}",
-            value=median(each.value for each in same),
-            rounds=len(same),
-        )
+        replace(same[0], value=median(each.value for each in same), rounds=len(same))
         for same in zip(*runs, strict=True)
         if (same[0].goal and same[0].unit == "ms") or same[0].measure.startswith("saturation")
     ]
