@@ -1,6 +1,5 @@
 """The tests' gateway: a real nginx on a free port, in its own folder."""
 
-import json
 import os
 import socket
 import subprocess
@@ -13,6 +12,7 @@ from typing import Any
 
 from ops.servers import nginx as gateway
 from ops.servers.nginx import Gateway
+from tests.support.logs import records
 from tests.support.ports import free_port
 from tests.support.waiting import PATIENCE_S, wait_for
 
@@ -35,7 +35,7 @@ class Front:
     @property
     def log(self) -> list[dict[str, Any]]:
         """The access log so far."""
-        return [json.loads(line) for line in self.gateway.access_log.read_text().splitlines()]
+        return records(self.gateway.access_log)
 
     def logged(self, request_id: str) -> dict[str, Any]:
         """Wait for a request's log line, which nginx writes after it has sent the response."""

@@ -1,6 +1,5 @@
 """Runs the API as a real process on a free port."""
 
-import json
 import os
 import sys
 import tempfile
@@ -19,6 +18,7 @@ import psycopg
 from api.shared import redis_pipeline
 from common.redis import client as redis
 from tests.support.forked import Forked, main_of
+from tests.support.logs import records
 from tests.support.ports import free_port
 from tests.support.postgres import RUN_FOLDER, Primary
 from tests.support.waiting import eventually
@@ -42,7 +42,7 @@ class Api:
 
     def lines(self) -> list[dict[str, Any]]:
         """The log so far."""
-        return [json.loads(line) for line in self.log.read_text().splitlines()]
+        return records(self.log)
 
     def messages(self) -> list[str]:
         """Return the log's messages so far."""

@@ -1,6 +1,5 @@
 """Switch a folder between releases, and read the log that `upgrade_traffic.py` writes."""
 
-import json
 import os
 import shutil
 import subprocess
@@ -10,6 +9,7 @@ from pathlib import Path
 
 from common.system.paths import REPOSITORY
 from tests.migration.releases import code_of
+from tests.support.logs import records
 
 TRAFFIC = Path(__file__).with_name("upgrade_traffic.py")
 _IGNORED = (".venv", "__pycache__", "safe_route.egg-info")
@@ -49,8 +49,7 @@ class Call:
 
 def calls(log: Path) -> list[Call]:
     """Return the calls that have ended so far."""
-    lines = log.read_text().split("\n")[:-1] if log.exists() else []
-    return [Call(**json.loads(line)) for line in lines]
+    return [Call(**record) for record in records(log)] if log.exists() else []
 
 
 def failed(some: list[Call]) -> list[Call]:
