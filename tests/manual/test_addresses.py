@@ -14,6 +14,7 @@ from common import manual
 from common.system.paths import REPOSITORY
 from tests.migration.releases import RELEASES, code_of
 
+BROWSER = {"accept": "text/html,*/*;q=0.8"}
 WITH_MANUAL = list(RELEASES)[1:]
 WITH_KEPT_ANCHORS = list(RELEASES)[3:]
 """The pages of earlier releases were rewritten, so a former anchor opens the top of its page."""
@@ -66,6 +67,22 @@ def test_released_addresses_keep_working(
             if f'id="{anchor}"' not in html(client, name):
                 lost.append(f"{name}#{anchor}")
     assert not lost, f"add these to docs/moved.toml: {lost}"
+
+
+@pytest.mark.parametrize(
+    "typed", ["how-to/upgrade/", "howto/upgarde.html", "upgrade", "docs/How-To/Upgrade.md"]
+)
+def test_a_mistyped_address_offers_the_page_that_was_meant(client: httpx.Client, typed: str):
+    answer = client.get(typed, headers=BROWSER)
+    assert answer.status_code == 404
+    front, nearest, *_ = re.findall('href="(.*?)"', answer.text)
+    assert urljoin(str(answer.url), front) == client.base_url
+    assert html(client, urljoin(str(answer.url), nearest)) == html(client, "how-to/upgrade")
+
+
+def test_an_address_like_no_page_leads_to_the_front_page(plain: httpx.Client) -> None:
+    answer = plain.get('<a href="x">' * 300, headers=BROWSER)
+    assert (answer.status_code, re.findall('href="(.*?)"', answer.text)) == (404, ["/manual/"])
 
 
 def test_a_linked_source_file_is_shown_or_named(site: httpx.Client, plain: httpx.Client) -> None:

@@ -6,6 +6,8 @@ A serving host has no site generator, and its operators still need the manual wh
 import gzip
 import re
 from base64 import b64encode
+from collections.abc import Iterable
+from difflib import get_close_matches
 from functools import lru_cache
 from hashlib import sha256
 from html import escape
@@ -34,6 +36,12 @@ _POLICY = (
     "img-src 'self' data:; style-src 'self' 'unsafe-inline'; "
     "script-src 'self' 'wasm-unsafe-eval'"  # The search is written in WebAssembly.
 )
+_HEADERS = {
+    "content-security-policy": _POLICY,
+    "referrer-policy": "no-referrer",
+    "x-content-type-options": "nosniff",
+    "cache-control": "no-cache",
+}
 
 
 def manual(site: Path = pages.SITE) -> Route:
@@ -51,7 +59,9 @@ def manual(site: Path = pages.SITE) -> Route:
         files = _files(site, built_at)
         file = files.get(pages.as_html(name)) or files.get(pages.as_html(f"{name}.md"))
         if file is None:
-            raise no_such_path()
+            if "text/html" not in request.headers.get("accept", ""):
+                raise no_such_path()
+            return Response(_missing_page(name, files), 404, _HEADERS, _HTML)
         is_compressed = "gzip" in request.headers.get("accept-encoding", "")
         content, headers = _load(file, built_at, is_compressed)
         if request.headers.get("if-none-match") == headers["etag"]:
@@ -75,11 +85,8 @@ def _load(file: Path, _built_at: float | None, is_compressed: bool) -> tuple[byt
     content = _plain_page(file).encode() if file.suffix == ".md" else file.read_bytes()
     scripts = re.findall(b"<script>(.*?)</script>", content, re.S) if file.suffix == ".html" else []
     hashes = "".join(f" 'sha256-{b64encode(sha256(each).digest()).decode()}'" for each in scripts)
-    headers = {
+    headers = _HEADERS | {
         "content-security-policy": _POLICY + hashes,
-        "referrer-policy": "no-referrer",
-        "x-content-type-options": "nosniff",
-        "cache-control": "no-cache",
         "etag": f'W/"{sha256(content).hexdigest()[:16]}"',
         "vary": "accept-encoding",
     }
@@ -93,9 +100,29 @@ def _plain_page(file: Path) -> str:
     tokens = pages.parse(page)
     pages.relink(page, tokens, lambda path, _: pages.address(path) if path in present else None)
     front = "../" * pages.address(page).count("/") or "./"
+    return _document(pages.title(tokens), pages.render(tokens), front)
+
+
+def _missing_page(name: str, addresses: Iterable[str]) -> str:
+    """Return the page for a mistyped address, with links to the pages that have similar names."""
+    by_stem: dict[str, list[str]] = {}
+    for address in sorted(addresses):
+        if address.endswith(".html"):
+            by_stem.setdefault(Path(address).stem.lower(), []).append(escape(address))
+    links = "".join(
+        f'<li><a href="/manual/{address}">{address}</a></li>'
+        for stem in get_close_matches(Path(name).stem.lower(), by_stem, cutoff=0.7)
+        for address in by_stem[stem]
+    )
+    title = "The manual has no such page"
+    offer = f"<p>These pages have similar names:</p><ul>{links}</ul>" if links else ""
+    return _document(title, f"<h1>{title}</h1>{offer}", "/manual/")
+
+
+def _document(title: str, main: str, front: str) -> str:
     return (
         '<!doctype html><html lang="en"><meta charset="utf-8">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'
-        f"<title>{escape(pages.title(tokens))}</title><style>{_STYLE}</style>"
-        f'<nav><a href="{front}">All pages</a></nav><main>{pages.render(tokens)}</main>'
+        f"<title>{escape(title)}</title><style>{_STYLE}</style>"
+        f'<nav><a href="{front}">All pages</a></nav><main>{main}</main>'
     )
