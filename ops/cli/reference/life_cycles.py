@@ -64,16 +64,16 @@ def page(connection: psycopg.Connection) -> str:
     )
 
 
-def _diagram(rules: Iterable[Sequence[Any]], start: str | None) -> str:
+def _diagram(rules: Sequence[Sequence[Any]], start: str | None) -> str:
     """Return a Mermaid state diagram with one arrow for each pair of states."""
     arrows: dict[tuple[str, str], list[str]] = {}
+    general = {(event, to) for states, event, _, to, *_ in rules if len(states) >= _ANY_STATE}
     for states, event, _, next_state, *_ in rules:
-        is_general = len(states) >= _ANY_STATE
-        for state in ["any_open_state"] if is_general else states:
+        for state in ["any_open_state"] if (event, next_state) in general else states:
             labels = arrows.setdefault(("[*]" if state == start else state, next_state), [])
             if event not in labels:
                 labels.append(event)
-    lines = (f"    {a} --> {b}: {', '.join(events)}\n" for (a, b), events in arrows.items() if b)
+    lines = (f"    {a} --> {b}: {'<br>'.join(events)}\n" for (a, b), events in arrows.items() if b)
     return f"```mermaid\nstateDiagram-v2\n{''.join(lines)}```\n"
 
 
