@@ -1,15 +1,20 @@
-"""Runs the route engine as a real process for tests."""
+"""Runs the route engine for tests, as a real process or inside their own."""
 
+import json
 import math
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 import httpx
+import psycopg
 
+from routing import reader
+from routing.engine import UNKNOWN, Engine
 from tests.support.forked import Forked, main_of
 from tests.support.ports import free_port
-from tests.support.postgres import Primary
+from tests.support.postgres import Primary, conninfo
 from tests.support.waiting import eventually
 
 
@@ -58,3 +63,31 @@ def metric(port: int, name: str) -> float:
     except httpx.TransportError:
         return math.nan
     return float(page.partition(f"\nsaferoute_routing_{name} ")[2].split()[0])
+
+
+def known(connection: psycopg.Connection) -> Engine:
+    """Return an engine that has loaded the city."""
+    engine = Engine(2**28)
+    with psycopg.connect(conninfo(connection), autocommit=True) as standby:
+        for city_id in reader.versions(standby):
+            network = reader.read(standby, city_id)
+            assert network is not None
+            engine.put(network)
+    return engine
+
+
+def by_engine(connection: psycopg.Connection, engine: Engine, arguments: dict[str, Any]) -> Any:
+    """Compute the API's response with the route engine. Return None if the engine cannot answer and
+    PostgreSQL would have to search instead.
+    """
+    plan, tell = "select routing.plan_walks(%s)::text", "select routing.format_walks(%s, %s)::json"
+    question = connection.execute(plan, [json.dumps(arguments)]).fetchone()[0]
+    found = engine.answer(question.encode())
+    if found == UNKNOWN:
+        return None
+    return connection.execute(tell, [question, found.decode()]).fetchone()[0]
+
+
+def by_postgresql(connection: psycopg.Connection, arguments: dict[str, Any]) -> Any:
+    names = ", ".join(f"{name} => %({name})s" for name in arguments)
+    return connection.execute(f"select api.safe_routes({names})", arguments).fetchone()[0]

@@ -9,9 +9,9 @@ import pytest
 
 from ops.loading.streets import command as osm
 from routing.engine import Engine
-from tests.integration.routes.test_route_engine import by_engine, by_postgresql, known
 from tests.support.osm_text import node, way, write_text
 from tests.support.postgres import owners_conninfo
+from tests.support.route_engine import by_engine, by_postgresql, known
 
 Point = tuple[int, int]
 Scene = list[tuple[str, list[Point]]]

@@ -14,7 +14,8 @@ import pytest
 from routing import reader
 from routing.cost_sets import Key
 from routing.engine import UNKNOWN, Budget, Engine, OverBudgetError
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import Primary
+from tests.support.route_engine import by_engine, by_postgresql, known
 
 pytestmark = pytest.mark.xdist_group("washington")
 
@@ -46,17 +47,6 @@ def city(request: pytest.FixtureRequest, primary: Primary) -> Iterator[psycopg.C
         yield connection
 
 
-def known(connection: psycopg.Connection) -> Engine:
-    """Return an engine that has loaded the city."""
-    engine = Engine(2**28)
-    with psycopg.connect(conninfo(connection), autocommit=True) as standby:
-        for city_id in reader.versions(standby):
-            network = reader.read(standby, city_id)
-            assert network is not None
-            engine.put(network)
-    return engine
-
-
 def trips(connection: psycopg.Connection, seed: int) -> list[dict[str, Any]]:
     """Generate arguments for safe_routes: two random corners, at a random hour."""
     rows = connection.execute(
@@ -70,23 +60,6 @@ def trips(connection: psycopg.Connection, seed: int) -> list[dict[str, Any]]:
         | {"depart_at": (AT + timedelta(hours=dice.randrange(72))).isoformat()}
         for _ in range(PAIRS)
     ]
-
-
-def by_engine(connection: psycopg.Connection, engine: Engine, arguments: dict[str, Any]) -> Any:
-    """Compute the API's response with the route engine. Return None if the engine cannot answer and
-    PostgreSQL would have to search instead.
-    """
-    plan, tell = "select routing.plan_walks(%s)::text", "select routing.format_walks(%s, %s)::json"
-    question = connection.execute(plan, [json.dumps(arguments)]).fetchone()[0]
-    found = engine.answer(question.encode())
-    if found == UNKNOWN:
-        return None
-    return connection.execute(tell, [question, found.decode()]).fetchone()[0]
-
-
-def by_postgresql(connection: psycopg.Connection, arguments: dict[str, Any]) -> Any:
-    names = ", ".join(f"{name} => %({name})s" for name in arguments)
-    return connection.execute(f"select api.safe_routes({names})", arguments).fetchone()[0]
 
 
 def costs(answer: dict[str, Any]) -> list[float]:

@@ -1,6 +1,5 @@
 """A public server's options: one-line errors for invalid ones, and the resulting settings."""
 
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -15,21 +14,6 @@ from tests.support.command import saferoute_here
 from tests.support.ports import free_port
 
 URL = "https://walks.example"
-
-
-@pytest.fixture
-def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Provide the settings file of a local installation that does not exist yet. The tests never
-    start it.
-    """
-    path = tmp_path / "state" / "saferoute.env"
-    monkeypatch.setenv("SAFEROUTE_ENV_FILE", str(path))
-    monkeypatch.setattr("ops.servers.postgres.SYSTEM_STATE", tmp_path / "system")
-    monkeypatch.setattr("os.sched_getaffinity", lambda _: {0, 1})
-    monkeypatch.setattr(choices, "refuse_taken_ports", lambda *_, **__: None)
-    settings.cache_clear()
-    yield path
-    settings.cache_clear()
 
 
 def refusal(file: Path, *options: object) -> str:

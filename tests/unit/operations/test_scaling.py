@@ -13,9 +13,8 @@ from ops.servers import sizing
 from ops.servers.counts import Counts
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here
-from tests.unit.operations.test_public_options import URL, file
 
-__all__ = ["file"]
+URL = "https://walks.example"
 TWO_HOSTS = '[stateless.hosts]\ns1 = "10.77.0.31"\ns2 = "10.77.0.32"\n'
 
 
