@@ -90,9 +90,9 @@ def test_the_api_uses_an_added_replica(stack: Stack) -> None:
     assert address in stack.setting("SAFEROUTE_DATABASE_HOSTS").split(",")
     assert address in seen_by_the_api(stack)
     servers = {name: pid for name, pid in stack.processes().items() if "-" not in name}
-    # The route engine and the lane for alarms also read from standbys, so they restart too.
+    # The route engine, the lane and the playground also connect to the servers, so they restart.
     started = {name for name, pid in servers.items() if pid != before.get(name)}
-    assert started == {"replica2", "routing", "sos"}
+    assert started == {"replica2", "routing", "sos", "playground"}
     # Adding the same replica again changes nothing.
     port = address.rpartition(":")[2]
     assert replicas(stack, "add", "--port", port).returncode == 0
