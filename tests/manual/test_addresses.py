@@ -3,6 +3,7 @@
 import re
 import shutil
 import subprocess
+from collections import Counter
 from functools import cache
 from pathlib import Path
 from urllib.parse import urljoin
@@ -36,6 +37,8 @@ def test_all_links_from_the_front_page_onwards_lead_somewhere(client: httpx.Clie
     front = str(client.base_url)
     pages = [front]
     for page in pages:
+        ids = Counter(re.findall(r'<\w+[^<>]* id="([^"]*)"', html(client, page)))
+        assert [name for name, count in ids.items() if count > 1] == [], page
         for kind, target in re.findall(r'<(\w+)[^<>]* (?:href|src)="([^"]*)"', html(client, page)):
             if re.match("[a-z]+:", target):
                 assert kind == "a", f"{page} loads {target}"

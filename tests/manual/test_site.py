@@ -1,5 +1,6 @@
 """The site in Chromium: its navigation, diagrams and search need no other server."""
 
+import re
 from collections.abc import AsyncIterator
 
 import httpx
@@ -20,8 +21,22 @@ QUESTIONS = {
     "change a default": "how-to/change-a-rule",
     "GDPR": "how-to/erase-or-export-a-person",
     "firewall": "repository/deploy/index",
+    "changelog": "repository/CHANGELOG",
+    "database wont start": "how-to/troubleshoot",
+    "OOM killed": "how-to/troubleshoot",
+    "split brain": "explanations/faults",
+    "rollback release": "how-to/upgrade",
     "SR070": "reference/limits",
     "alert_recipients": "reference/tables/alarms",
+}
+TYPOS = {
+    "resotre": "restore",
+    "bakcup": "backup",
+    "Twillio": "twilio",
+    "databse down": "database down",
+    "certif": "certif",
+    "SR079": "SR079",
+    '"bakcup"': '"bakcup"',
 }
 
 
@@ -62,8 +77,32 @@ async def test_people_find_pages_with_their_own_words_on_a_phone(page: Page) -> 
     for question, answer in QUESTIONS.items():
         await page.get_by_role("textbox").fill(question)
         await expect(page.locator(".pagefind-ui__message")).to_contain_text(question.split()[-1])
-        found = page.locator(f'#search li:nth-child(-n+3) a[href^="/manual/{answer}.html"]').first
+        found = page.locator(f'dialog li:nth-child(-n+3) a[href^="/manual/{answer}.html"]').first
         await expect(found).to_be_visible()
     await found.click()
     await expect(page.get_by_role("heading", level=1)).to_contain_text("Tables: alarms")
     assert await page.evaluate("document.documentElement.scrollWidth") <= 360
+
+
+async def test_the_search_corrects_a_typo_and_says_so(page: Page) -> None:
+    await page.goto("reference/places")  # One of its headings is "Search".
+    await page.get_by_role("button", name="Search").click()
+    for typed, searched in TYPOS.items():
+        await page.get_by_role("textbox").fill(typed)
+        await expect(page.get_by_text(re.compile(f"results? for {typed}"))).to_be_visible()
+        note = "" if searched == typed else f"Showing results for “{searched}”."
+        await expect(page.locator("dialog output")).to_have_text(note)
+        if note:
+            await expect(page.locator("dialog mark", has_text=searched[:5]).first).to_be_visible()
+
+
+async def test_a_transcript_cannot_be_copied_with_one_click(page: Page) -> None:
+    """It has prompts, and may hold a preview together with the command that deletes."""
+    await page.goto("reference/alerts")
+    await expect(
+        page.locator("pre", has_text="rpc/raise_sos").get_by_role("button")
+    ).to_be_visible()
+    await page.goto("how-to/back-up-and-restore", wait_until="networkidle")
+    transcript = page.locator("pre", has_text="--discard-old")
+    await transcript.hover()
+    await expect(transcript.get_by_role("button")).to_have_count(0)

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+from collections import Counter
 from itertools import pairwise
 from pathlib import Path
 
@@ -36,7 +37,14 @@ class Stage:
                 self._write_page(source)
             else:
                 shutil.copy(FILES / source, self._file(manual.address(source)))
+        self._write_words()
         return self._broken
+
+    def _write_words(self) -> None:
+        """List the manual's words by frequency, so that the search can correct typos."""
+        text = " ".join((FILES / page).read_text() for page in self._pages).lower()
+        counts = Counter(re.findall("[a-z]{4,}", text))
+        self._file("words.json").write_text(json.dumps([word for word, _ in counts.most_common()]))
 
     def _write_page(self, page: str) -> None:
         tokens = self._pages[page]
@@ -62,7 +70,10 @@ class Stage:
         if node.type == "fence" and node.info == "mermaid":
             return self._diagram(page, node)
         if node.type == "fence":
-            return f"{node.markup}{node.info}\n{node.content}{node.markup}"
+            # Pasting a whole transcript would run its prompts, its output and all of its steps.
+            is_transcript = re.search(r"(?m)^\$ ", node.content)
+            info = f"{{ .{node.info or 'text'} .no-copy }}" if is_transcript else node.info
+            return f"{node.markup}{info}\n{node.content}{node.markup}"
         tokens = node.to_tokens()
         for cell, inline in pairwise(tokens):
             if cell.type == "td_open" and len(manual.text_of(inline.children or [])) > _LONG_CELL:
