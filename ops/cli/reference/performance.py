@@ -52,6 +52,7 @@ _BASELINES = {
     "Valhalla*": "Valhalla",
     "the API's*": "the API's",
     "the median on a quiet server": "a quiet server",
+    "commit 42625d8*": "version 1.1.0",
     "one": "one host",
     "without words*": "a message without the street",
     "first import*": "the first import",
