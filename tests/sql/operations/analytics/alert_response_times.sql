@@ -24,8 +24,9 @@ insert into core.alert_deliveries (
 select gen_random_uuid(), r.alert_id, 'sms', '', 'en', 1, p_at, p_at, p_at + make_interval(secs => p_seconds), 'sent'
 from raised as r
 $$;
+-- A month is counted a day after its end, so until then it stands for the current month.
 create function pg_temp.month(p_ago integer) returns timestamptz
-language sql as $$select date_trunc('month', now(), 'UTC') - make_interval(months => p_ago)$$;
+language sql as $$select date_trunc('month', now() - interval '1 day', 'UTC') - make_interval(months => p_ago)$$;
 
 select pg_temp.call_for_help(1, 30, 4, pg_temp.month(3) + interval '9 days');
 -- Drills and one person's many false alarms do not distort the figures.
