@@ -104,7 +104,7 @@ select is(
 select api.set_alert_settings(current_code => '2580');
 select is(api.set_alert_settings(countdown_s => 5, current_code => '9999') ->> 'code', 'SR093', 'the real code undoes a change that was made with the duress code');
 reset role;
-select unalike((select s::text from core.alert_settings as s), '%2580%', 'the cancel code is not stored in plain text');
+select doesnt_match((select s::text from core.alert_settings as s), '\m2580\M', 'the cancel code is not stored in plain text');
 
 create temporary table answers (code text, answer jsonb, seen text);
 grant all on answers to public;

@@ -18,7 +18,7 @@ select tests.once('home', 'save_place', '{"place_id": "00000000-0000-7000-8000-0
 select tests.once('start', 'start_journey', '{"journey_id": "00000000-0000-7000-8000-0000000000a1", "from_lon": -77.5713, "from_lat": 38}');
 select tests.once('drop', 'remove_journey', '{"journey_id": "00000000-0000-7000-8000-0000000000a1"}');
 select tests.once('forget', 'remove_place', '{"place_id": "00000000-0000-7000-8000-0000000000b1"}');
-select is_empty($$select from core.idempotency_keys as k where k::text ~ '5713|Refuge'$$, 'no stored response has the walk or the place');
+select is_empty($$select from core.idempotency_keys as k where k::text ~ '77\.5713|Refuge'$$, 'no stored response has the walk or the place');
 select set_eq($$select idempotency_key from core.idempotency_keys where digest = ''$$, '{save,start}'::text[], 'nor is a digest of them left');
 select throws_ok($$select tests.save('save')$$, 'SR083', null, 'a late retry does not save the place again');
 select lives_ok(

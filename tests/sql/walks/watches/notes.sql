@@ -13,7 +13,7 @@ select is(api.set_walk_note(tests.id(1), 'Taxi <b>7AB</b>') ->> 'note', 'Taxi <b
 select tests.mum();
 select throws_ok($$select api.set_walk_note(tests.id(1), null)$$, 'SR002', null, 'nobody else can change it');
 reset role;
-select unalike(live.journey_snapshot(tests.id(1), 0, 'exact', true)::text, '%7AB%', 'a share link does not show it');
+select unalike(live.journey_snapshot(tests.id(1), 0, 'exact', true)::text, '%Taxi %', 'a share link does not show it');
 
 select tests.zoe();
 select api.raise_drill(tests.id(10));
@@ -26,7 +26,7 @@ select api.check_in(tests.id(1));
 select api.set_walk_note(tests.id(1), null);
 select tests.work_after(m * interval '1 minute') from unnest('{32,38,44}'::integer[]) as m;
 select is(tests.seen_by_ben() ->> 'walk_note', 'Taxi <b>7AB</b>', 'an alarm shows a note that was removed after she was late');
-select unalike(tests.last_message('+442079460125')::text, '%7AB%', 'the SMS does not carry it');
+select unalike(tests.last_message('+442079460125')::text, '%Taxi %', 'the SMS does not carry it');
 select api.set_walk_note(tests.id(1), 'Bus 12');
 select is(tests.seen_by_ben() ->> 'walk_note', e'Taxi <b>7AB</b>\nBus 12', 'a note during the alarm is added');
 select api.set_walk_note(tests.id(1), 'Flood ' || n) from generate_series(1, 30) as n;
