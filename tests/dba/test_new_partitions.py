@@ -72,8 +72,10 @@ def test_a_view_on_one_leaf_does_not_stop_the_split_of_other_days(db, environmen
 
 
 def test_every_table_can_be_published(shared_db):
+    """From PostgreSQL 18 on, the whole row is no identity if it has a generated column."""
     query = """select oid::regclass from pg_class
         where relnamespace::regnamespace::text in ('core', 'pgmq', 'partman') and relkind = 'r'
-            and relpersistence = 'p' and relreplident <> 'f'
-            and pg_get_replica_identity_index(oid) is null"""
+            and relpersistence = 'p' and pg_get_replica_identity_index(oid) is null
+            and (relreplident <> 'f'
+                or oid in (select attrelid from pg_attribute where attgenerated <> ''))"""
     assert shared_db.execute(query).fetchall() == []

@@ -24,10 +24,14 @@ where relnamespace = 'pgmq'::regnamespace and relname = any(%s)
     and ('vacuum_truncate=off' = any(reloptions)) is not true
 """
 _WITHOUT_IDENTITY = """
-select relname from pg_class
-where relnamespace = 'pgmq'::regnamespace and relkind = 'r' and relreplident = 'd'
-    and oid not in (select indrelid from pg_index where indisprimary)
+select c.relname, k.conname from pg_class as c
+left join pg_constraint as k on k.conrelid = c.oid and k.contype = 'u'
+    and k.conkey <@ array(select attnum from pg_attribute where attrelid = c.oid and attnotnull)
+where c.relnamespace = 'pgmq'::regnamespace and c.relkind = 'r'
+    and c.relreplident <> case when k.oid is null then 'f' else 'i' end::"char"
+    and c.oid not in (select indrelid from pg_index where indisprimary)
 """
+"""The tables that lack a suitable replica identity, each with its unique key if it has one."""
 
 
 def install(connection: psycopg.Connection) -> None:
@@ -48,10 +52,12 @@ def install(connection: psycopg.Connection) -> None:
         for [name] in connection.execute(_TRUNCATED, [tables]).fetchall():
             keep = sql.SQL("alter table pgmq.{} set (vacuum_truncate = off)")
             connection.execute(keep.format(sql.Identifier(name)))
-        # A published table needs a replica identity for updates and deletions.
-        for [name] in connection.execute(_WITHOUT_IDENTITY).fetchall():
-            identify = sql.SQL("alter table pgmq.{} replica identity full")
-            connection.execute(identify.format(sql.Identifier(name)))
+        # A published table needs a replica identity for updates and deletions. Prefer a key,
+        # because PostgreSQL 18 does not accept the whole row if it has a generated column.
+        for name, key in connection.execute(_WITHOUT_IDENTITY).fetchall():
+            how = sql.SQL("using index {}").format(sql.Identifier(key)) if key else sql.SQL("full")
+            identify = sql.SQL("alter table pgmq.{} replica identity {}")
+            connection.execute(identify.format(sql.Identifier(name), how))
 
 
 def _replace(connection: psycopg.Connection, script: str, version: str) -> None:
