@@ -133,7 +133,7 @@ def test_the_log_holds_no_positions_tokens_or_addresses(caller: httpx.Client, fr
     assert front.logged("logged-2")["path"] == ""
     assert front.logged("logged-3")["path"] == "/rpc/echo"
     kept = front.gateway.access_log.read_text() + front.errors()
-    for word in ("43.7384", "7.4216", "secret", "7700900", "127.0.0.1 "):
+    for word in ("43.7", "7.42", "secret", "7700900", "127.0.0.1 "):
         assert word not in kept, word
 
 

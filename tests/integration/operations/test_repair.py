@@ -169,7 +169,7 @@ def test_a_refused_account_is_named_and_the_others_come_back(world, primary, tmp
         done = world.run("repair", "users", *words)
         assert (done.returncode, "Keep the copy" in done.stdout) == (1, True), done.stderr
         assert f"1 row of core.users, person {people.BERT}: the account {new}" in done.stdout
-        assert not re.search("Repaired|discard|44207946", done.stdout)
+        assert not re.search("Repaired|discard|4420", done.stdout)
     assert world.one("select count(*) from core.users where user_id = tests.walker()")
     world.one("select ops.close_account(%s)", new)
     world.db.commit()
