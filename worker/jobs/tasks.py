@@ -11,7 +11,7 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
@@ -39,6 +39,8 @@ _AT_ONCE = 500
 """The maximum number of rows that `sweep` handles per query. One machine's workers send about
 this many messages in the two seconds between two runs of `sweep`.
 """
+_ESCALATING = timedelta(milliseconds=250)
+"""The time limit of one run of `escalate`. Its walkers' SOS calls and messages wait for it."""
 _ENDINGS = ("cancelled", "resolved", "lapsed")
 """The kinds of message which say that an alert is over."""
 _SWEEPS = threading.Semaphore(2)
@@ -135,7 +137,7 @@ def _sound_alarms() -> None:
 @app.task(name="escalate")
 def escalate() -> None:
     """Notify the next tier of contacts for each alert that nobody has acknowledged in time."""
-    database.call("escalate")
+    database.call("escalate", _ESCALATING)
 
 
 @database.patient

@@ -1,4 +1,4 @@
-create or replace function core.escalate(p_limit integer) returns integer
+create or replace function core.escalate(p_limit integer, p_time_limit interval default null) returns integer
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -6,16 +6,23 @@ declare
     v_due record;
     v_entries core.inbox_entries [] := '{}';
     v_alerts integer := 0;
+    v_until timestamptz;
 begin
     perform set_config('synchronous_commit', 'on', true);
     for v_due in
-        select a.alert_id, a.user_id
+        select a.alert_id, a.user_id, bool_and(o.kind = 'repeat') as is_repeat
         from core.owed_messages as o
         inner join core.alerts as a using (alert_id)
         where o.due_at <= (select clock_timestamp())
         group by a.alert_id
-        order by min(o.due_at)
+        order by is_repeat, min(o.due_at)
     loop
+        v_until := coalesce(v_until, clock_timestamp() + p_time_limit);
+        if v_alerts = p_limit or v_alerts > 0 and clock_timestamp() > v_until then
+            -- Repeats wait for the next regular run, so that their messages do not pile up ahead of a new SOS.
+            perform core.enqueue_task('alarm', 'escalate', '[]') where not v_due.is_repeat;
+            exit;
+        end if;
         -- Never wait for a walker while holding others. A skipped alert is taken by another run, or by the next one.
         continue when not core.lock_walker(v_due.user_id, 'try');
         -- A concurrent run may have sent it since the list was read.
@@ -32,16 +39,15 @@ begin
             then
                 raise warning 'Could not queue the messages of alert %. Will retry. %: %', v_due.alert_id, sqlstate, sqlerrm;
         end;
-        if v_alerts = p_limit then
-            perform core.enqueue_task('alarm', 'escalate', '[]');
-            exit;
-        end if;
     end loop;
     perform core.add_inbox_entries(v_entries);
     return v_alerts;
 end
 $$;
 
-comment on function core.escalate(integer) is
-'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. If more may be due, it queues another task. Repeated or concurrent runs never notify anyone twice. An alert that raises an error is logged and stays due, and the others go on.';
-grant execute on function core.escalate(integer) to saferoute_tasks;
+comment on function core.escalate(integer, interval) is
+'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. It begins no further alert '
+'after p_time_limit, because its walkers stay locked until the commit. Repeats come last. If anything else is left, '
+'it queues another task. Repeated or concurrent runs never notify anyone twice. An alert that raises an error is '
+'logged and stays due, and the others go on.';
+grant execute on function core.escalate(integer, interval) to saferoute_tasks;
