@@ -57,7 +57,9 @@ DCS: dict[str, Any] = {
     "retry_timeout": 3,
     # Replace a crashed primary at once instead of waiting for it to restart.
     "primary_start_timeout": 0,
-    "maximum_lag_on_failover": 1048576,
+    # The quorum alone decides which standby has every acknowledged commit. Patroni's default limit
+    # of 1 MB would leave the cluster without a primary after a short stall, so set it out of reach.
+    "maximum_lag_on_failover": 10**12,
     "synchronous_mode": "quorum",
     # If etcd is down, the primary stays primary as long as it can reach all other Patroni members.
     "failsafe_mode": True,
