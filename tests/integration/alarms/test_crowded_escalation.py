@@ -65,6 +65,25 @@ def test_repeats_wait_for_the_next_regular_run_but_first_messages_do_not(
     assert db.execute(query).fetchone() == (further_tasks,)
 
 
+@pytest.mark.parametrize(
+    "relief",
+    ["state = 'sent'", "queued_at = queued_at - interval '11 seconds'"],
+    ids=["sent", "stuck"],
+)
+def test_runs_that_piled_up_in_an_outage_do_not_queue_all_repeats_at_once(db, relief):
+    owe_repeats(db, 105)
+    [alert_id] = end_countdowns(db, 1)
+    db.execute("update core.owed_messages set due_at = 'infinity' where kind = 'tier'")
+    assert db.execute("select tasks.escalate()").fetchone() == (100,)
+    db.execute("update core.alert_deliveries set queued_at = now()")  # However long that run took.
+    assert db.execute("select tasks.escalate()").fetchone() == (0,)
+    db.execute("update core.owed_messages set due_at = now() where kind = 'tier'")
+    db.execute("select tasks.escalate()")
+    assert alert_calls.deliveries(db, alert_id) == [("sms", "queued", 0)]
+    db.execute(f"update core.alert_deliveries set {relief}")
+    assert db.execute("select tasks.escalate()").fetchone() == (5,)
+
+
 def test_a_repeat_does_not_read_all_the_other_alerts_of_its_walker(db):
     alerts = owe_repeats(db, 80)
     with db.transaction():

@@ -15,6 +15,8 @@ begin
         inner join core.alerts as a using (alert_id)
         where o.due_at <= (select clock_timestamp())
         group by a.alert_id
+        -- After an outage, many regular runs follow each other at once.
+        having bool_or(o.kind <> 'repeat') or (select core.has_room_for_repeats())
         order by is_repeat, min(o.due_at)
     loop
         v_until := coalesce(v_until, clock_timestamp() + p_time_limit);
