@@ -2,8 +2,11 @@
 
 import pytest
 
+from ops.deployment.ha import files
 from tests.ha.faults import POSTGRES
 from tests.ha.scene import Scene
+from tests.support.command import saferoute
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.servers
 
@@ -11,6 +14,20 @@ REPORTED_S = 3
 """Patroni has published the primary's WAL position after this many seconds."""
 FAILOVER_S = 35
 """A dead host is replaced well within this many seconds."""
+
+
+def test_check_warns_a_cluster_that_still_has_the_limit_of_one_megabyte(scene: Scene):
+    cluster = scene.cluster
+
+    def warns() -> bool:
+        return "maximum_lag_on_failover" in saferoute("check", **cluster.environment).stdout
+
+    assert not warns()
+    cluster.patroni.configure({"maximum_lag_on_failover": 1048576})
+    try:
+        wait_for(warns, "a warning")
+    finally:
+        cluster.patroni.configure(files.dcs(cluster.inventory))
 
 
 def test_a_standby_takes_over_although_it_lacks_megabytes_of_unacknowledged_wal(scene: Scene):

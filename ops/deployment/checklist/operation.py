@@ -195,6 +195,10 @@ def failover(values: Settings) -> Verdicts:
         return
     if members.has_leader():
         yield "ok", "Patroni answers, and has a leader"
+        if members.lag_prevents_failover():
+            harm = "a short stall of replication can prevent a failover"
+            manual = "docs/how-to/upgrade.md#from-110"
+            yield "warning", f"maximum_lag_on_failover is so low that {harm}: see {manual}"
     else:
         yield "problem", "Patroni is silent or has no leader: see `saferoute replicas status`"
 

@@ -67,16 +67,23 @@ class Patroni:
 
     def members(self) -> list[Member]:
         """Return all members of the cluster, or an empty list if no Patroni responds."""
+        return [_member(entry) for entry in self._read("/cluster").get("members", [])]
+
+    def configuration(self) -> dict[str, Any]:
+        """Return the cluster's dynamic configuration, which is empty if no Patroni responds."""
+        return self._read("/config")
+
+    def _read(self, path: str) -> dict[str, Any]:
         import httpx
 
         for address in self.addresses:
             try:
-                answer = self._request("GET", address, "/cluster", _TIMEOUT_S)
+                answer = self._request("GET", address, path, _TIMEOUT_S)
             except httpx.HTTPError:
                 continue
             if answer.status_code == 200:
-                return [_member(entry) for entry in answer.json().get("members", [])]
-        return []
+                return dict(answer.json())
+        return {}
 
     def primary(self) -> Member | None:
         """Return the running leader, or None."""

@@ -29,6 +29,14 @@ def has_leader() -> bool:
     return _patroni().primary() is not None
 
 
+def lag_prevents_failover() -> bool:
+    """Return whether Patroni would refuse a synchronous standby for a lag of less than 1 GB."""
+    found = _patroni().configuration()
+    return bool(found.get("synchronous_mode")) and (
+        int(found.get("maximum_lag_on_failover", 0)) < 10**9
+    )
+
+
 def judge(found: list[ServerStatus]) -> None:
     """Add each problem that Patroni reports to the matching server's status in `found`."""
     members = _patroni().members()
