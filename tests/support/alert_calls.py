@@ -5,7 +5,7 @@ from typing import Any
 
 import psycopg
 
-from tests.support.queries import call_as
+from tests.support.queries import call_as, scalar
 
 ZOE = "00000000-0000-4000-8000-000000000001"
 MUM = "+442079460123"
@@ -41,6 +41,15 @@ def deliveries(db: psycopg.Connection, alert_id: str, tier: int = 1) -> list[tup
         " where alert_id = %s and tier = %s order by channel, address"
     )
     return db.execute(query, [alert_id, tier]).fetchall()
+
+
+def deliveries_read(db: psycopg.Connection) -> int:
+    """Return PostgreSQL's count of deliveries read. Compare two counts within one transaction."""
+    query = (
+        "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables"
+        " where relname = 'alert_deliveries'"
+    )
+    return scalar(db, query)
 
 
 def events(db: psycopg.Connection, alert_id: str) -> list[str]:

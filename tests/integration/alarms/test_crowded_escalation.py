@@ -8,9 +8,6 @@ import pytest
 from tests.support import alert_calls
 from tests.support.waiting import wait_for
 
-ROWS_READ = """
-select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'alert_deliveries'
-"""
 SLOW_LEDGER = """
 create table public.transactions (id xid8);
 create function public.slowly() returns trigger language plpgsql security definer as $$
@@ -87,9 +84,9 @@ def test_runs_that_piled_up_in_an_outage_do_not_queue_all_repeats_at_once(db, re
 def test_a_repeat_does_not_read_all_the_other_alerts_of_its_walker(db):
     alerts = owe_repeats(db, 80)
     with db.transaction():
-        [(before,)] = db.execute(ROWS_READ)
+        before = alert_calls.deliveries_read(db)
         assert db.execute("select core.escalate(1)").fetchone() == (1,)
-        [(after,)] = db.execute(ROWS_READ)
+        after = alert_calls.deliveries_read(db)
     assert after - before < len(alerts) / 2
 
 

@@ -18,9 +18,6 @@ select
     gen_random_uuid()
 from others
 """
-ROWS_READ = """
-select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'alert_deliveries'
-"""
 
 
 def test_sending_a_message_does_not_read_a_backlog_that_the_statistics_lack(
@@ -39,12 +36,12 @@ def test_sending_a_message_does_not_read_a_backlog_that_the_statistics_lack(
             "update core.alert_deliveries set state = 'queued' where delivery_id = %s",
             [delivery_id],
         )
-        [(before,)] = db.execute(ROWS_READ)
+        before = alert_calls.deliveries_read(db)
         [(claim,)] = db.execute("select tasks.claim_deliveries(%s) -> 0", [delivery_id])
         [(is_sent,)] = db.execute("select tasks.note_sent(%s, 'acme', '1')", [claim["claim_id"]])
         db.execute(
             "select core.queue_deliveries(a) from core.alerts as a where user_id is not null"
         )
-        [(after,)] = db.execute(ROWS_READ)
+        after = alert_calls.deliveries_read(db)
     assert is_sent
     assert after - before < 100
