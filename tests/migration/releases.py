@@ -40,6 +40,8 @@ RELEASES = {
     "from ops.loading.streets.command import load",
     "42625d8": "from ops.database.schema.sources import install; "
     "from ops.loading.streets.command import load",
+    "e823ca4": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 NEEDS_RESTART = "9f1e343"

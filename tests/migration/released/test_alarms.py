@@ -105,6 +105,7 @@ def test_open_alerts_go_on_without_a_burst(migrated: psycopg.Connection):
 
     # The dumps grow older, but their alerts must not lapse here.
     migrated.execute("update core.owed_messages set due_at = 'infinity' where kind = 'lapse'")
+    migrated.execute("delete from core.senders")  # A stated rate would spread the messages out.
     first = sent()
     assert len(first) == len(set(first))
     assert sent() == []

@@ -46,7 +46,11 @@ NOT_DUMPED = ("core.known_periods", "core.search_words", "core.message_templates
 Imports add rows to core.known_periods and core.search_words. Separate queries compare
 core.search_words and core.message_templates.
 """
-OPERATORS_OWN = {"a8386df.dump": ("core.rate_limits", "core.site"), "42625d8.dump": ("core.site",)}
+OPERATORS_OWN = {
+    "a8386df.dump": ("core.rate_limits", "core.site"),
+    "42625d8.dump": ("core.site",),
+    "e823ca4.dump": ("core.site",),
+}
 """Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
 WORDS = "select * from core.search_words order by word"
 SYNONYMS = """
