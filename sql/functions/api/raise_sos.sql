@@ -14,7 +14,7 @@ create or replace function api.raise_sos(
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.hide_from_expired_token(case
+select core.confirm_sos(case
     when c.is_cancelled and a.summary ->> 'state' = 'countdown'
         then core.cancel_sos(core.require_user(), alert_id, null, null)
     else a.summary
