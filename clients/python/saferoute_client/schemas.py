@@ -1295,6 +1295,7 @@ class DisconnectMessengerArguments(TypedDict):
 
 class EndAllAlertsArguments(TypedDict):
     code: NotRequired[str | None]
+    said_at: NotRequired[str | None]
 
 
 class EndAllAlertsAnswer(TypedDict):

@@ -1,12 +1,12 @@
-create or replace function api.end_all_alerts(code text default null) returns json
+create or replace function api.end_all_alerts(code text default null, said_at timestamptz default null) returns json
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select case when e.ended is null then core.refuse_code(core.require_user()) else json_build_object('ended', e.ended) end
-from core.end_alerts(core.require_user(), null, code, 'resolved') as e (ended)
+from core.end_alerts(core.require_user(), null, code, 'resolved', said_at) as e (ended)
 $$;
 
-comment on function api.end_all_alerts(text) is
-'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open. Send an Idempotency-Key, or a late repeat ends a newer alert.';
-alter function api.end_all_alerts(text) owner to saferoute_api;
-grant execute on function api.end_all_alerts(text) to authenticated;
+comment on function api.end_all_alerts(text, timestamptz) is
+'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open. Send the time of her tap as `said_at`, and an Idempotency-Key, or a late call ends a newer alert.';
+alter function api.end_all_alerts(text, timestamptz) owner to saferoute_api;
+grant execute on function api.end_all_alerts(text, timestamptz) to authenticated;

@@ -6,7 +6,9 @@ set search_path = core, public, pg_temp
 as $$
 select case
     when t.contact_id is null then core.end_alert(core.require_user(), resolve_alert.alert_id, code, 'resolved', news, said_at)
-    else core.answer_alert(t.alert_id, t.contact_id, 'resolved', 'app', news)
+    else core.answer_alert(t.alert_id, t.contact_id, 'resolved', 'app', coalesce(
+        news, case when core.news_since(t.alert_id, said_at, false) <> '{}' then 0 end
+    ))
 end
 from core.visible_alert_id(core.require_user(), alert_id) as t
 $$;

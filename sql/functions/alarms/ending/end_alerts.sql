@@ -1,5 +1,6 @@
 create or replace function core.end_alerts(
-    p_user_id uuid, p_alert_id uuid, p_code text, p_state text, p_said_at timestamptz default null
+    p_user_id uuid, p_alert_id uuid, p_code text, p_state text, p_said_at timestamptz default null,
+    p_ended_walks uuid[] default '{}'
 ) returns integer
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -26,11 +27,7 @@ begin
                 select from core.shown_alerts as l, core.shown_alerts as e
                 where l.alert_id = a.alert_id and e.alert_id = p_alert_id and e.ended_at < l.raised_at
             )
-            -- A code that has waited in an app's queue cannot take back a duress code that came meanwhile.
-            and not (a.is_duress and exists (
-                select from core.alert_events as e
-                where e.alert_id = a.alert_id and e.event in ('raised', 'duress', 'called_while_hidden') and e.at > p_said_at
-            ))
+            and core.news_since(a.alert_id, p_said_at, a.alert_id = p_alert_id, p_ended_walks) = '{}'
         order by a.raised_at
     loop
         -- Both codes write the same rows here, and a worker notifies the contacts later, so this loop takes equally long for both.
@@ -53,6 +50,6 @@ begin
 end
 $$;
 
-comment on function core.end_alerts(uuid, uuid, text, text, timestamptz) is
-'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
-grant execute on function core.end_alerts(uuid, uuid, text, text, timestamptz) to saferoute_api;
+comment on function core.end_alerts(uuid, uuid, text, text, timestamptz, uuid[]) is
+'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. An alert with newer bad news stays open (core.news_since). The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
+grant execute on function core.end_alerts(uuid, uuid, text, text, timestamptz, uuid[]) to saferoute_api;

@@ -4,6 +4,9 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_warning constant json := core.warning_summary(p_link);
+    v_walks constant uuid [] := p_link.journey_id || array(
+        select t.journey_id from core.watches as w, core.twin_watches(w) as t where w.journey_id = p_link.journey_id
+    );
     v_code text;
 begin
     -- If she has no code, any digits would be accepted, and would end an SOS too.
@@ -22,17 +25,17 @@ begin
         return core.refuse_code(p_link.user_id);
     elsif p_code <> '' and exists (
         -- An answer that was delayed on its way must not end a call for help that she has made since.
-        select from core.shown_open_alerts as a inner join core.alert_events as e using (alert_id)
-        where a.user_id = p_link.user_id and a.cause = 'sos' and not a.is_drill and e.event in ('raised', 'joined') and e.at > p_as_of
+        select from core.shown_open_alerts as a
+        where a.user_id = p_link.user_id and not a.is_drill and 'walker' = any(core.news_since(a.alert_id, p_as_of, false))
     ) then
         perform core.raise_hidden_alert(p_link.user_id, null) where v_code = 'duress';
         return null;
     elsif (v_warning ->> 'can_end')::boolean
         and (v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id)) then
         -- A code ends all her alerts. Without one that is open, core.end_journey raises the hidden alert, with its walk.
-        perform core.end_alerts(p_link.user_id, null, p_code, 'resolved');
+        perform core.end_alerts(p_link.user_id, null, p_code, 'resolved', p_as_of, v_walks);
     end if;
-    perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved')
+    perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved', p_as_of, v_walks)
     from core.shown_open_alerts as a
     where (v_warning ->> 'can_end')::boolean and a.user_id = p_link.user_id and not a.is_silent and not a.is_drill;
     -- During an alarm the button reads "I am safe", which does not say where she is. Her last position then decides on the arrival.

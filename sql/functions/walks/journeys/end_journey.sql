@@ -10,6 +10,7 @@ as $$
 declare
     v_journey core.journeys;
     v_ended_at constant timestamptz := coalesce(p_ended_at, now());
+    v_began_at constant timestamptz := clock_timestamp();
     v_code text;
     v_needs_code boolean;
     v_ended_alerts integer;
@@ -38,7 +39,9 @@ begin
     if v_code <> 'wrong' and (
         select bool_and(a.cause is distinct from 'sos') from core.shown_open_alerts as a where a.user_id = p_user_id and not a.is_drill
     ) then
-        select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved')) into v_ended_alerts
+        select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved', p_ended_at, p_journey_id || array(
+            select w.journey_id from core.watches as w where w.user_id = p_user_id and w.ended_at >= v_began_at
+        ))) into v_ended_alerts
         from core.shown_open_alerts as a
         where a.user_id = p_user_id and not a.is_drill and (
             -- Any end answers an alarm that had nobody to go to, or it would wake a contact who accepts hours later.

@@ -1,0 +1,32 @@
+create or replace function core.news_since(
+    p_alert_id uuid, p_said_at timestamptz, p_is_named boolean, p_ended_walks uuid[] default '{}'
+) returns text[]
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    return array(
+        select distinct s.source
+        from core.alert_events as e
+        cross join coalesce(e.content ->> 'by', 'walker') as s (source)
+        where
+            e.alert_id = p_alert_id
+            and e.at > p_said_at
+            and case
+                -- She was overdue only because the end of her walk was delayed.
+                when s.source = 'watch' then ((e.content ->> 'journey_id')::uuid = any(p_ended_walks)) is not true
+                -- Her SOS may have waited in the same queue. That of another alert may come from a slow clock.
+                when e.event in ('raised', 'joined')
+                    then (p_is_named and (e.content ->> 'pressed_at')::timestamptz <= p_said_at) is not true
+                when e.event = 'replied' then e.content ->> 'by' = 'walker'
+                else e.event in ('duress', 'called_while_hidden')
+            end
+    );
+end
+$$;
+
+comment on function core.news_since(uuid, timestamptz, boolean, uuid[]) is
+'Returns who has added bad news to an alert since an all-clear was given at p_said_at: walker, watch, both or nobody. '
+'An all-clear ends an alert only if nobody has. p_is_named says whether it names this alert, and p_ended_walks are the '
+'walks that it ends. A null time stands for now.';
+grant execute on function core.news_since(uuid, timestamptz, boolean, uuid[]) to saferoute_api;
