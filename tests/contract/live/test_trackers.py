@@ -292,6 +292,7 @@ def test_the_set_up_links_lead_to_working_settings(walker, client):
     client.post(**apps.traccar_form(traccar["id"], walk[0]) | {"url": here(traccar["url"])})
 
     owntracks = json.loads(base64.b64decode(settings_in(links["owntracks"])["inline"]))
+    assert owntracks["locatorDisplacement"] == 0, "or an iPhone at rest repeats an old position"
     client.post(**apps.owntracks(owntracks["password"], walk[1]) | {"url": here(owntracks["url"])})
 
     overland = settings_in(links["overland"])

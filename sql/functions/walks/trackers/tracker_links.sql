@@ -10,7 +10,9 @@ with settings as (
         'id=' || p_key || '&accuracy=high&distance=0&interval=30&stop_detection=false&buffer=true' as traccar,
         json_build_object(
             '_type', 'configuration', 'mode', 3, 'url', p_url, 'auth', true, 'username', 'walker', 'password', p_key,
-            'deviceId', 'phone', 'tid', 'sr', 'monitoring', 2, 'locatorInterval', 30, 'locatorDisplacement', 25,
+            'deviceId', 'phone', 'tid', 'sr', 'monitoring', 2, 'locatorInterval', 30,
+            -- With a higher value, an iPhone at rest repeats its last position with the old time, and looks silent.
+            'locatorDisplacement', 0,
             'moveModeLocatorInterval', 15
         )::text as owntracks
 )
