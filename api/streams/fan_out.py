@@ -129,6 +129,7 @@ class FanOut:
         newest = max(since, position["seq"] if position else 0)
         watcher.send(since, start)
         watcher.send(newest, snapshot.encode())
+        subscription.alert = parsed["alert"]
         self.hub.start_after_snapshot(subscription, newest, parsed["state_seq"])
         if guest.user_id is not None:
             self._walks.add(UUID(guest.user_id), found)

@@ -68,6 +68,8 @@ class Subscription:
     seq: int
     state_seq: int = 0
     grid: float = 0.0
+    alert: str | None = None
+    """The cause of the walk's open alert, as the watcher last had it."""
 
 
 @dataclass(slots=True, eq=False)
@@ -236,6 +238,14 @@ class Hub:
                 subscription.seq = at
         (_STATES if topic.is_journey else _ALERTS).inc(sent)
         return sent > 0
+
+    def alerted(self, topic: Topic, alert: str | None) -> None:
+        """Send the cause of a walk's open alert, or None, to the watchers to whom it is news."""
+        for subscription in topic.subscriptions.values():
+            if subscription.state_seq != NOT_YET and subscription.alert != alert:
+                subscription.alert = alert
+                frame = {"type": "journey_alert", "topic": topic.name, "alert": alert}
+                subscription.watcher.send(0, orjson.dumps(frame))
 
     def _send_inbox_entry(self, topic: Topic, seq: int, payload: bytes) -> None:
         sent, is_behind = 0, False

@@ -23,6 +23,7 @@ _RETRY_S = 0.2  # Pause before retrying a failed read.
 _PAGE = 100  # The maximum number of rows per topic that live.inboxes_since returns.
 _INBOXES = "select user_id, sequence, message from live.inboxes_since($1, $2)"
 _STATES = "select journey_id, seq, message::text from live.journeys_since($1, $2)"
+_ALERTS = "select journey_id, alert from live.journey_alerts($1)"
 _CHANGES = "select id_suffixes, bookmark, read_at from live.changes_since($1)"
 
 logger = logging.getLogger("saferoute.live")
@@ -153,3 +154,6 @@ class Ledger:
                 self.ask(topic)
             elif has_more or topic.since < messages[-1][0]:
                 self._unfinished.add(topic)
+        if is_primary and topics[0].is_journey:  # A lagging standby would take an SOS back.
+            for key, alert in await ask(_ALERTS, arguments[:1], _TIMEOUT, is_priority=True):
+                self._hub.alerted(by_id[key], alert)

@@ -25,6 +25,10 @@ def seq(found: dict[str, object]) -> int:
     return round(moment.timestamp() * 1_000_000)
 
 
+def call(town: Town, walk: Walk, function: str, **arguments: object) -> None:
+    httpx.post(town.api.rpc(function), json=arguments, headers=walk.headers).raise_for_status()
+
+
 def by_link(share: dict[str, Any]) -> dict[str, str]:
     return {"Authorization": f"Bearer {share['link'].partition('#')[2]}"}
 
@@ -85,6 +89,25 @@ def test_state_changes_arrive_in_order_even_if_not_published_to_redis(
     assert [watcher.next()["seq"] for _ in range(3)] == [before + n for n in (1, 2, 3)]
 
 
+def test_an_open_socket_hears_of_an_sos_and_its_end_unless_it_is_silent(
+    town: Town, join: Join
+) -> None:
+    walk = town.walk()
+    watcher = join(walk.person)
+    watcher.next()
+    watcher.watch(topic(walk))
+    call(town, walk, "raise_sos", journey_id=walk.journey_id, silent=True)
+    call(town, walk, "watch_journey", journey_id=walk.journey_id)
+    assert watcher.next()["type"] == "state"
+    watcher.send(ping="nothing else")
+    assert watcher.next()["type"] == "pong"
+    call(town, walk, "end_all_alerts")
+    call(town, walk, "raise_sos", journey_id=walk.journey_id)
+    assert watcher.next() == {"type": "journey_alert", "topic": topic(walk), "alert": "sos"}
+    call(town, walk, "end_all_alerts")
+    assert watcher.next()["alert"] is None
+
+
 def test_a_stranger_cannot_subscribe_to_a_walk_or_a_user_topic(
     town: Town, join: Join, person: str
 ) -> None:
@@ -114,18 +137,15 @@ def test_a_contact_can_watch_a_walk_only_while_its_alert_is_open(
         [walk.person, person],
     )
 
-    def call(function: str, **arguments: str) -> None:
-        httpx.post(
-            town.api.rpc(function), json={"alert_id": alert_id, **arguments}, headers=walk.headers
-        ).raise_for_status()
-
-    call("raise_sos", journey_id=walk.journey_id)
+    call(town, walk, "raise_sos", alert_id=alert_id, journey_id=walk.journey_id)
     contact, walker = join(person), join(walk.person)
     for watcher in (contact, walker):
         watcher.next()
         watcher.watch(topic(walk))
-    call("cancel_sos")
-    refused = contact.next(20)
+    call(town, walk, "cancel_sos", alert_id=alert_id)
+    assert walker.next()["type"] == "journey_alert"
+    if (refused := contact.next(20))["type"] == "journey_alert":
+        refused = contact.next(20)
     assert (refused["type"], refused["code"], refused["topic"]) == ("error", "SR002", topic(walk))
     town.post(walk, recent(minutes=1))
     assert walker.next()["type"] == "position"

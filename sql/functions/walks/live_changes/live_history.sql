@@ -5,7 +5,7 @@ as $$
 declare
     v_tables constant oid[] := array[
         'core.journeys', 'core.watches', 'core.journey_shares', 'core.journey_events', 'core.inbox_entries',
-        'core.live_changes'
+        'core.alerts', 'core.live_changes'
     ]::regclass[];
 begin
     return (

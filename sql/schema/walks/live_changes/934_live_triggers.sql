@@ -16,6 +16,11 @@ create or replace trigger _700_note_live_change
 after insert or update on core.journey_events
 for each row when (new.event in ('state', 'eta')) execute function live.tg_walks__note_change();
 
+-- These columns decide core.shown_alert. A new alert is in its countdown, and so is not shown yet.
+create or replace trigger _700_note_live_change
+after update of journey_id, state, cause, is_silent, shown_ended_at on core.alerts
+for each row when (new.journey_id is not null) execute function live.tg_walks__note_change();
+
 create or replace trigger _700_note_live_change
 after insert on core.inbox_entries referencing new table as new_rows
 for each statement execute function live.tg_inbox_entries__note_change();
@@ -29,5 +34,6 @@ alter table core.journeys enable always trigger _700_note_live_change;
 alter table core.watches enable always trigger _700_note_live_change;
 alter table core.journey_shares enable always trigger _700_note_live_change;
 alter table core.journey_events enable always trigger _700_note_live_change;
+alter table core.alerts enable always trigger _700_note_live_change;
 alter table core.inbox_entries enable always trigger _700_note_live_change;
 alter table core.live_changes enable always trigger _700_note_live_change;
