@@ -64,7 +64,7 @@ def _problems(name: str, key: str, value: Any, english: Any) -> Iterator[str]:
             yield f"{key} must list only texts that are not empty"
         elif key == "months" and len(value) != 12:
             yield "months must list 12 names"
-        elif not value and key.startswith(("yes.", "help.")):
+        elif not value and key.startswith(("yes.anybody", "help.")):
             yield f"{key} is empty"
     elif isinstance(value, str):
         used, needed = _placeholders(name, value), _placeholders(name, english)

@@ -117,25 +117,34 @@ function showPlace(alert) {
   element("facts").hidden = isOver;
 }
 
+// Returns who wrote a message. Only those of contacts have is_yours.
+function author(message) {
+  return "is_yours" in message ? (message.is_yours ? words.you : message.name || words.unnamed_contact) : known.from_name;
+}
+
 function listMessages(id, messages, zone) {
   element(id).textContent = "";
   element(id).hidden = !messages.length;
   messages.forEach(function (message) {
     var item = element(id).appendChild(document.createElement("li"));
-    item.appendChild(document.createElement("span")).textContent = clock(message.at, zone);
+    item.appendChild(document.createElement("span")).textContent = clock(message.at, zone) + " " + author(message) + ":";
     item.appendChild(document.createTextNode(" " + message.text));
   });
 }
 
 function showMessages(alert) {
-  var messages = isOver && alert.ended_by !== "contact" ? [] : alert.messages || [];
+  var isHidden = isOver && alert.ended_by !== "contact";
+  var messages = (!isHidden && alert.messages) || [];
+  var others = (!isHidden && alert.contact_messages) || [];
+  put("contacts-wrote", others.length ? words.contacts_wrote : "");
   put("wrote", messages.length ? words.wrote : "");
   put("wrote-later", messages.length > FIRST_MESSAGES ? words.wrote_later : "");
   // Rebuild the lists only if they have changed, so that a screen reader keeps its place.
-  if (shownMessages !== JSON.stringify([messages, alert.time_zone])) {
-    shownMessages = JSON.stringify([messages, alert.time_zone]);
+  if (shownMessages !== JSON.stringify([messages, others, alert.time_zone])) {
+    shownMessages = JSON.stringify([messages, others, alert.time_zone]);
     listMessages("messages", messages.slice(0, FIRST_MESSAGES), alert.time_zone);
     listMessages("later-messages", messages.slice(FIRST_MESSAGES), alert.time_zone);
+    listMessages("contact-messages", others, alert.time_zone);
   }
 }
 
@@ -186,7 +195,8 @@ function showButtons(alert) {
   var closing = !canClose ? [] : isConfirming ? ["safe_no", "safe_yes"] : ["safe"];
   var question = isDuress(alert) ? words.safe_question_duress : words.safe_question;
   put("question", canClose && isConfirming ? fill(question, { name: alert.from_name }) : "");
-  offer(isOver ? [] : closing.concat(alert.acknowledged_by_you ? ["refresh"] : ["care", "refresh"]));
+  var reopening = alert.can_reopen ? ["reopen"] : [];
+  offer(isOver ? reopening : closing.concat([alert.acknowledged_by_you ? "not_found" : "care", "refresh"]));
 }
 
 // Highlights the step that follows "I'll help": a call to the walker, or to the emergency number if she is under duress.
@@ -251,7 +261,7 @@ function ask(name, isByItself) {
   isWaiting = true;
   last = name;
   // An answer covers only the bad news that this page has shown.
-  var seen = known && name !== "alert_by_link" ? { news: known.news } : {};
+  var seen = known && name !== "alert_by_link" && name !== "resume_by_link" ? { news: known.news } : {};
   (isByItself ? post : call)(name, take, seen);
 
   function take(status, answer) {
@@ -279,7 +289,7 @@ function ask(name, isByItself) {
       heardAt = Date.now();
       speak(answer.language);
       show(answer);
-      if (name === "resolve_by_link") {
+      if (name === "resolve_by_link" || name === "resume_by_link") {
         window.scrollTo(0, 0); // The outcome is at the top of the page.
       }
     } else if (answer.code === "SR092" && name !== "alert_by_link") {
@@ -307,7 +317,7 @@ function ask(name, isByItself) {
 
 // Polls the alert's state, so that a contact does not set out to help after the alert has ended.
 function look() {
-  if ((!isOver || (known && known.other_alarm_open)) && !isWaiting && Date.now() - askedAt > POLL_MS) {
+  if ((!isOver || (known && (known.other_alarm_open || known.can_reopen))) && !isWaiting && Date.now() - askedAt > POLL_MS) {
     ask("alert_by_link", true);
   } else if (isOver && known) {
     show(known); // Redraw to update the "minutes ago" text.
@@ -332,6 +342,9 @@ element("safe_no").onclick = function () {
 };
 element("safe_yes").onclick = function () {
   ask("resolve_by_link");
+};
+element("not_found").onclick = element("reopen").onclick = function () {
+  ask("resume_by_link");
 };
 element("refresh").onclick = function () {
   ask("alert_by_link");

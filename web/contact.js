@@ -15,6 +15,7 @@ function showPoints(name) {
     put(id, fill(words[id], { name: name }));
   });
   element("points").hidden = false;
+  put("let_ring", words.let_ring + " " + words.how_to_let_ring);
 }
 
 var lastArguments;

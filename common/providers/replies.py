@@ -12,6 +12,10 @@ def template_of(answer: Mapping[str, Any]) -> str:
 
 
 def filled(body: str, answer: Mapping[str, Any]) -> str:
-    """Fill in the template's placeholders. Inserted values are not scanned for further ones."""
+    """Fill in the template's body, or the version of it that the database has put in the answer.
+
+    Inserted values are not scanned for further placeholders.
+    """
+    body = answer.get("body", body)
     values = {"from_name": answer.get("from_name") or "Safe Route", "link": answer.get("link", "")}
     return re.sub(r"\{(from_name|link)\}", lambda found: values[found[1]], body)

@@ -20,6 +20,7 @@ BUILT_IN: AlarmCalls = {
     "raise_sos": True,
     "resolve_alert": True,
     "resolve_by_link": True,
+    "resume_by_link": True,
     "warning_by_link": False,
 }
 """What `read` returns for a new database. A cluster's files are rendered before it has one."""

@@ -96,8 +96,8 @@ class Contact:
     def _hear(self, answer, channel):
         heard = Message(self.evening.now, self.name, self.name, f"reply_{answer.get('result')}")
         if answer:
-            query = "select core.message_template(%s, %s, 'en')"
-            [template] = self.server.run(query, replies.template_of(answer), channel)
+            names = replies.template_of(answer), channel, answer.get("language") or "en"
+            [template] = self.server.run("select core.message_template(%s, %s, %s)", *names)
             heard.text = replies.filled(template["body"], answer)
             heard.token = token_in(heard.text)
             if channel == "sms":

@@ -18,7 +18,7 @@ CONCERNS = {
     )
 }  # fmt: skip
 REPEATS = {"escalated", "escalated_concern"}
-ALARMS = CALLS | CONCERNS | REPEATS | {"no_news", "helper_left", "wrote"}
+ALARMS = CALLS | CONCERNS | REPEATS | {"no_news", "helper_left", "not_found", "reopened", "wrote"}
 ALL_CLEARS = {
     "cancelled",
     "resolved",

@@ -26,12 +26,6 @@ where pronamespace = 'api'::regnamespace and provolatile = 'v' and (
 ) and proname !~ 'report'"""
 
 
-@pytest.fixture(scope="module")
-def server(primary, renew_template):
-    with server_on(primary, "evenings", renew_template().template_dbname) as running:
-        yield running
-
-
 def check(server, steps):
     verdict, _ = play(server, steps)
     assert not verdict.faults, shortest_story(server, steps, next(iter(verdict.faults)))

@@ -3,7 +3,6 @@
 import pytest
 
 from tests.evenings.play import play
-from tests.evenings.server import server_on
 from tests.evenings.stories import read
 
 LATE = "00:10 Ana sets out, locked, minutes=10; 01:00 Ana sleeps over"
@@ -13,19 +12,17 @@ ASKED = f"{LATE}; 14:30 Mum texts, text=OK"
 
 
 @pytest.fixture(scope="module")
-def evening(primary, renew_template):
-    with server_on(primary, "questions", renew_template().template_dbname) as server:
+def evening(server):
+    def texts(story, ana="", bea=""):
+        """Play a story, and return all that each person has read."""
+        people = f"00:00 Ana joins{ana}; 00:00 Bea joins{bea}; 00:00 Mum joins; "
+        _, record = play(server, read((people + story).replace("; ", "\n")))
+        return {
+            name: "\n".join(m.text for m in record.messages if m.to == name)
+            for name in ("Ana", "Bea", "Mum")
+        }
 
-        def texts(story, ana="", bea=""):
-            """Play a story, and return all that each person has read."""
-            people = f"00:00 Ana joins{ana}; 00:00 Bea joins{bea}; 00:00 Mum joins; "
-            _, record = play(server, read((people + story).replace("; ", "\n")))
-            return {
-                name: "\n".join(m.text for m in record.messages if m.to == name)
-                for name in ("Ana", "Bea", "Mum")
-            }
-
-        yield texts
+    return texts
 
 
 @pytest.mark.parametrize(
@@ -53,7 +50,7 @@ def test_a_yes_means_home_only_as_the_answer_to_that_question(evening, replies, 
         (f"{ASKED}; 45:00 Mum texts, text=Yes", "The alarm is closed"),
         (f"{LATE}; 15:00 Mum texts, text=Not yet; 16:00 Mum texts, text=SAFE", "is closed"),
         (f"{ASKED}; 45:00 Mum texts, text=No", "alerting everybody again"),
-        (f"{ASKED}; 45:00 Mum texts, text=hm; 45:30 Mum texts, text=Yes", "did not understand"),
+        (f"{ASKED}; 45:00 Mum texts, text=hm; 45:30 Mum texts, text=Yes", "The alarm goes on"),
         ("00:10 Ana presses sos; 01:00 Mum texts, text=SAFE", "close it here"),
         (f"{LATE}; 15:00 Ana writes; 25:00 Mum texts, text=SAFE", "close it here"),
         (f"{LATE}; 15:00 Bea texts, text=Not yet; 16:00 Mum texts, text=SAFE", "close it here"),
@@ -61,7 +58,7 @@ def test_a_yes_means_home_only_as_the_answer_to_that_question(evening, replies, 
         (f"{LATE}; 14:20 Bea sets out; 14:30 Bea drills; 15:00 Mum texts, text=SAFE", "Whom do"),
         (
             f"{LATE}; 14:20 Bea presses sos; 15:00 Mum texts, text=SAFE; 15:20 Mum texts, text=Ana",
-            "did not understand",
+            "The alarm goes on",
         ),
     ],
 )

@@ -13,7 +13,7 @@ EVASIVE = (
     "ok but he is still behind me", "Home is locked", "No estoy en casa", "Yes soon", "Thanks",
 )  # fmt: skip
 HELPING = ("ok!", "On my way", "OK, calling her", "I'll go right now", "Ya voy", "J'arrive")
-SAFE = ("She is safe", "she's home, thanks!", "Found her, she's fine", "Está a salvo")
+SAFE = ("She is safe", "she's home, thanks!", "Yes, she's fine", "Está a salvo")
 CANNOT = ("Sorry I can't go", "I can't, I'm in Leeds", "No puedo", "Ich kann leider nicht")
 DOUBTFUL = (
     "Is she safe?", "She is safe?", "I hope she is safe", "OK?", "ok but I am in Spain", "Thanks",

@@ -287,6 +287,7 @@ _CONTACT: dict[str, Arguments] = {
     "api.acknowledge_alert": _newest("alert_id"),
     "api.resolve_alert": _newest("alert_id"),
     "api.acknowledge_by_link": lambda w, d: {"token": w.link("Joe")},
+    "api.resume_by_link": lambda w, d: {"token": w.link("Ben")},
     "api.resolve_by_link": lambda w, d: {"token": w.link("Ben")},
     "api.accept_contact": lambda w, d: {"token": w.invitation("Invited")},
     "api.withdraw_contact": lambda w, d: {"token": w.invitation("Joe")},

@@ -3,6 +3,8 @@
 import pytest
 
 from common.system.paths import REPOSITORY
+from ops.database.schema import command
+from tests.support.postgres import conninfo
 
 PAUSE = """update core.watches set
     reason = 'alert_closed', excused_until = now(), expected_at = now() + %s::interval"""
@@ -36,3 +38,17 @@ def test_an_operators_own_yes_does_not_come_to_mean_home(db):
     migrate(db, "0078_words_of_questions.sql")
     query = "select core.reply_meaning(w, 'walker') from unnest('{onderweg,thuis,yes}'::text[]) w"
     assert db.execute(query).fetchall() == [("coming",), ("home",), ("yes",)]
+
+
+def test_an_operators_phrases_are_kept_and_those_that_no_longer_act_are_named(db, capsys):
+    db.execute("""insert into core.reply_phrases (phrase, language, meaning, sender) values
+        ('ik ben thuis', 'nl', 'home', 'walker'), ('bedankt', 'nl', 'filler', 'anybody'),
+        ('ze belde', 'nl', 'met', 'contact'), ('hoi, binnen', 'nl', 'home', 'walker');
+        delete from core.migrations where number = 87""")
+    db.commit()
+    list(command.apply(conninfo(db)))
+    warnings = [line for line in capsys.readouterr().err.splitlines() if "no longer acts" in line]
+    assert [line.split('"')[1] for line in warnings] == ["hoi, binnen", "ze belde"]
+    query = """select count(*), core.reply_meaning('Ik ben thuis, bedankt', 'walker')
+        from core.reply_phrases where language = 'nl'"""
+    assert db.execute(query).fetchone() == (4, "home")

@@ -141,6 +141,13 @@ class Message(TypedDict):
     text: str
 
 
+class ContactMessage(TypedDict):
+    at: str
+    text: str
+    name: str | None
+    is_yours: bool
+
+
 class Walk(TypedDict):
     started_at: str
     start: list[float] | None
@@ -204,6 +211,8 @@ class ToldAlert(TypedDict):
     time_zone: str | None
     message: str | None
     messages: list[Message]
+    contact_messages: list[ContactMessage]
+    can_reopen: bool
     battery_pct: float | None
     walk: Walk | None
     first_walk: FirstWalk | None
@@ -1582,6 +1591,10 @@ ResolveAlertAnswer: TypeAlias = Alert | ToldAlert
 class ResolveByLinkArguments(TypedDict):
     token: str
     news: NotRequired[int | None]
+
+
+class ResumeByLinkArguments(TypedDict):
+    token: str
 
 
 class RevokeShareArguments(TypedDict):

@@ -122,6 +122,8 @@ def apply(
     with _progress.status("Schema") as shown:
         for done in upgrade.bring_up_to_date(conninfo, found, phase, patience, shown.update):
             _progress.print(f"[green]✓[/] {done.name} [dim]{done.seconds:.1f} s[/]")
+            for warning in done.warnings:
+                _progress.print(warning, style="yellow", markup=False, emoji=False, soft_wrap=True)
             yield done
     with psycopg.connect(conninfo) as connection:
         if written := public_address.write(connection):

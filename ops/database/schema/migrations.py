@@ -13,12 +13,15 @@ saferoute_owner.
 
 import hashlib
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 from itertools import pairwise
 from pathlib import Path
+
+import psycopg
 
 from common.system.paths import FILES
 from ops.database.schema.statements import Statement, statements
@@ -163,3 +166,19 @@ def check_applied(applied: Sequence[Applied], found: Sequence[Migration]) -> Non
                     f"core.migrations has {later.name} but no number {earlier.number:04}: check "
                     "whether that migration was applied, apply it if not, and insert its row"
                 )
+
+
+@contextmanager
+def warnings_of(connection: psycopg.Connection) -> Iterator[list[str]]:
+    """Collect the messages of RAISE WARNING, without PostgreSQL's own warnings."""
+    found: list[str] = []
+
+    def note(notice: psycopg.errors.Diagnostic) -> None:
+        if (notice.severity_nonlocalized, notice.source_function) == ("WARNING", "exec_stmt_raise"):
+            found.append(notice.message_primary or "")
+
+    connection.add_notice_handler(note)
+    try:
+        yield found
+    finally:
+        connection.remove_notice_handler(note)

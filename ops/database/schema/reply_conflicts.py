@@ -1,6 +1,6 @@
 """Checks that no language's reply phrases can hide a call for help in any language.
 
-`core.reply_meaning` applies the phrases of all languages at once, and tests for good news first.
+`core.reply_meaning` applies the phrases of all languages at once.
 """
 
 import re
@@ -19,8 +19,6 @@ _SYMBOL = re.compile(r"[?\u00bf\u2600-\u27bf\U0001f000-\U0001faff]")
 _SEPARATORS = re.compile(r'[\s.,!"\u00a1\u0964\u2013\u2014\u201c\u201d:;()*/_~#&+-]+')
 _CRIES = ("help", "own_help")
 _ANSWERS = ("yes", "ok", "coming", "home", "arrived", "safe", "no", "cannot")
-_CALM = ("yes", "ok", "coming", "home", "arrived", "delay", "reason", "detail", "filler")
-"""The meanings of the phrases that a walker's good news can consist of."""
 
 
 class _Phrase(NamedTuple):
@@ -50,7 +48,7 @@ def _expanded(pattern: str) -> list[str]:
 
 def words(text: str) -> str:
     """Normalise a text as `core.reply_key` does."""
-    text = re.sub(r"([a-z])\1+", r"\1", _IGNORED.sub("", normalize("NFKD", text).lower()))
+    text = re.sub(r"([a-z])\1\1+", r"\1", _IGNORED.sub("", normalize("NFKD", text).lower()))
     return _SEPARATORS.sub(" ", _SYMBOL.sub(r" \g<0> ", text) + " ").lstrip()
 
 
@@ -74,8 +72,8 @@ def check(languages: dict[str, Texts]) -> None:
     for phrase, others in _conflicts(every):
         if others:
             raise LanguageError(
-                f"The reply {phrase} could be mistaken for {' followed by '.join(map(str, others))}"
-                ". Remove or lengthen the phrase that you added."
+                f"The reply {phrase} could be mistaken for {others[0]}. "
+                "Remove or lengthen the phrase that you added."
             )
 
 
@@ -83,37 +81,21 @@ def _conflicts(every: list[_Phrase]) -> Iterator[tuple[_Phrase, list[_Phrase]]]:
     """Yield phrases, each with the other phrases that would hide it, if there are any."""
     harmless = [each for each in every if each.meaning == "harmless"]
     stops = {each.words: [each] for each in every if each.meaning == "stop"}
-    others = {each.words: [each] for each in every if each.meaning not in _CRIES}
-    calm = {}
-    for each in every:
-        if each.meaning in _CALM and each.sender != "contact":
-            text = f" {each.words}"
-            for exception in harmless:  # For example, "I don't need help".
-                if exception.language == each.language:
-                    text = text.replace(f" {exception.words}", " . ")
-            calm[text[1:]] = each
-    endings = {text[at.start() :]: calm[text] for text in calm for at in re.finditer(r"\S+", text)}
-    all_calm = " " + ". ".join(calm)
+    others = [each for each in every if each.meaning not in (*_CRIES, "missing")]
+    # A cry does not count within a longer phrase, so only a harmless one may contain it.
+    calm = [
+        each
+        for each in others
+        if each.sender != "contact" and not any(_contains(each, other) for other in harmless)
+    ]
     for each in every:
         if each.meaning in _ANSWERS:
             yield each, stops.get(each.words, [])
         elif each.meaning == "help":
-            yield each, others.get(each.words, [])
-            yield each, [other for other in harmless if f" {other.words}" in f" {each.words}"][:1]
-            if f" {each.words}" in all_calm:
-                yield each, [calm[text] for text in calm if f" {each.words}" in f" {text}"][:1]
-            yield each, _spelling(each.words, endings, calm)
+            yield each, [other for other in others if other.words == each.words]
+            yield each, [other for other in harmless if _contains(each, other)]
+            yield each, [other for other in calm if _contains(other, each)]
 
 
-def _spelling(wanted: str, first: dict[str, _Phrase], then: dict[str, _Phrase]) -> list[_Phrase]:
-    """Return one phrase of `first` and any number of `then` that together spell `wanted`.
-
-    The last phrase must end with it: "ça va, pas de problème" does not say "ça va pas".
-    """
-    if wanted in first:
-        return [first[wanted]]
-    for gap in re.finditer(" ", wanted):
-        phrase = first.get(wanted[: gap.end()])
-        if phrase and (rest := _spelling(wanted[gap.end() :], then, then)):
-            return [phrase, *rest]
-    return []
+def _contains(whole: _Phrase, part: _Phrase) -> bool:
+    return f" {part.words}" in f" {whole.words}"

@@ -92,6 +92,8 @@ class Done:
 
     name: str
     seconds: float
+    warnings: Sequence[str] = ()
+    """What the step has told the operator with RAISE WARNING."""
 
 
 OnProgress = Callable[[str], None]
@@ -264,8 +266,9 @@ def _run_with_retries(
         for current in steps:
             begun = time.monotonic()
             on_progress(current.name)
-            current.act(connection)
-            yield Done(current.name, time.monotonic() - begun)
+            with migrations.warnings_of(connection) as warnings:
+                current.act(connection)
+            yield Done(current.name, time.monotonic() - begun, warnings)
 
     try:
         done = Retrying(

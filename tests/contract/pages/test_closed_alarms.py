@@ -107,3 +107,19 @@ async def test_a_helper_who_declines_is_no_longer_shown(town: Town, phone: Phone
     await expect(phone.page.locator("#help")).to_contain_text("Mum will help you")
     assert town.one(reply, number, "I can't") == "declined"
     await expect(phone.page.locator("#help")).not_to_contain_text("will help")
+
+
+async def test_a_page_shows_what_a_contact_wrote_and_notices_a_reopening(
+    town: Town, phone: Phone
+) -> None:
+    number, page = settle_in(town, phone.walker), phone.page
+    town.call("raise_sos", phone.walker, message="blue van")
+    link, reply = town.one(ALARM_LINK, number), "select tasks.note_reply('twilio', %s, %s)"
+    town.one(reply, number, "<b>I have her keys</b>")
+    end_alert(town, phone.walker, "resolved", "contact")
+    await page.goto(link)
+    await expect(page.locator("#contact-messages")).to_contain_text("You: <b>I have her keys</b>")
+    await phone.check("closed-by-a-contact")
+    town.one(reply, number, "NOT SAFE")
+    await expect(page.locator(".banner.alarm")).to_be_visible(timeout=15_000)
+    await phone.check("reopened")

@@ -141,10 +141,15 @@ async def test_the_pages_of_a_contact(town: Town, phone: Phone, hand: ShakyHand)
     town.call("raise_sos", phone.walker, lon=START[0], lat=START[1])
     await phone.page.goto(town.one(ALARM_LINK, number))
     await hand.tap("Refresh", "I’ll help", until="text=You are responding")
+    await hand.tap("I can’t find them: alert everybody again", until="#care")
+    await hand.tap("I’ll help", until="text=You are responding")
     safe = "I reached them, they are safe"
     await hand.tap(safe, "No, keep it open", safe, until="#question")
     assert alerts(town, phone) == ["acknowledged"]
     await hand.tap("Yes, close the alarm", until=".banner.good")
+    assert alerts(town, phone) == ["resolved"]
+    await hand.tap("They are NOT safe: reopen the alarm", until=".banner.alarm")
+    assert alerts(town, phone) == ["active"]
     assert hand.untapped == set()
 
 

@@ -45,3 +45,14 @@ def test_sending_a_message_does_not_read_a_backlog_that_the_statistics_lack(
         after = alert_calls.deliveries_read(db)
     assert is_sent
     assert after - before < 100
+
+
+def test_choosing_the_next_messages_reads_only_the_head_of_the_backlog(
+    db: psycopg.Connection,
+) -> None:
+    db.execute(COPIES, [BACKLOG, "queued"])
+    db.execute("insert into core.senders (channel, provider, per_second) values ('sms', 'acme', 1)")
+    before = alert_calls.deliveries_read(db)
+    db.execute("select core.assign_slots(s) from core.senders as s")
+    assert alert_calls.deliveries_read(db) - before < 200
+    assert db.execute("select count(*) from core.send_slots").fetchone() == (2,)

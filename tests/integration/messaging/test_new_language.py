@@ -90,7 +90,7 @@ def test_a_copied_folder_is_a_working_language(db: psycopg.Connection, tmp_path:
 
 def test_the_conflict_check_normalises_replies_as_sql_does(db: psycopg.Connection) -> None:
     rows = db.execute(
-        r"select p, regexp_replace(core.reply_words(p), '([a-z])\1', '\1', 'g')"
+        "select p, core.reply_key(p)"
         " from unnest(array(select phrase from core.reply_phrases) || %s::text[]) as p",
         [["¡HEEELP!", "I’m O.K.👍🏽", "ＯＫ? ठीक।"]],
     )
@@ -101,8 +101,8 @@ def test_a_corrected_reply_loses_its_old_meaning(db: psycopg.Connection, tmp_pat
     db.execute("insert into core.reply_phrases values ('nostro', 'zz', 'yes', 'anybody')")
     for number, changes in enumerate(
         (
-            {'"okay"': '"soccorso", "okay"', '"optout"': '"Basta"'},
-            {'"mayday"': '"soccorso"', '"okay"': '"bene"'},
+            {'"yes please"': '"soccorso", "yes please"', '"optout"': '"Basta"'},
+            {'"mayday"': '"soccorso"', '"yes please"': '"bene"'},
         )
     ):
         folder = shutil.copytree(languages.FOLDER, tmp_path / str(number))
@@ -111,8 +111,7 @@ def test_a_corrected_reply_loses_its_old_meaning(db: psycopg.Connection, tmp_pat
             assert old in file.read_text()
             file.write_text(file.read_text().replace(old, new))
         db.execute(scripts(folder)[file])
-    meanings = (
-        "select core.reply_meaning(w, 'walker') from unnest('{soccorso,okay,nostro}'::text[]) as w"
-    )
+    meanings = """select core.reply_meaning(w, 'walker')
+        from unnest('{soccorso,yes please,nostro}'::text[]) as w"""
     assert db.execute(meanings).fetchall() == [("help",), ("ok",), ("yes",)]
     assert not db.execute("select from core.opt_out_words where word = 'basta'").fetchall()

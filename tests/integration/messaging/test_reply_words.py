@@ -8,7 +8,17 @@ import pytest
 
 from common import languages
 
-REPLIES = tomllib.loads(Path(__file__).with_name("reply_words.toml").read_text(encoding="utf-8"))
+HERE = Path(__file__).parent
+REPLIES = tomllib.loads((HERE / "reply_words.toml").read_text(encoding="utf-8"))
+TRICKS = tomllib.loads((HERE / "trick_replies.toml").read_text(encoding="utf-8"))
+ENDINGS = """
+select language, meaning, sender, array_agg(phrase order by lower(phrase) collate "C")
+from core.installed_replies
+where meaning = 'filler'
+    or meaning in (select meaning from core.answers where event in ('arrive', 'close'))
+group by 1, 2, 3
+order by 1, meaning = 'filler', 2, 3
+"""
 GOOD_NEWS = {"arrive", "check_in", "acknowledge", "close"}
 NOT_ASKED_FOR = re.compile(
     "SMS|STOP|TESTE?|URGENTE?|DRILL|NOBODY|NOT|DRINGEND|KEINEN?|NICHT|NIEMAND|ÜBUNG|NADIE|PRUEBA"
@@ -17,11 +27,11 @@ NOT_ASKED_FOR = re.compile(
 """Capitals that are emphasis, and the stop word, which is handled before a reply is read."""
 
 
-def event_of(db, question: str, text: str) -> str | None:
+def event_of(db, question: str, text: str) -> str:
     is_walker = question in ("home", "ok")
     return db.execute(
-        "select min(event) from core.answers"
-        " where kind = any(%s) and meaning = (select core.reply_meaning(%s, %s, %s))",
+        "select coalesce(min(event), 'nothing') from core.answers where kind = any(%s)"
+        " and meaning = (select core.reply_meaning(core.own_words(%s), %s, %s))",
         [[question, "out"], text, "walker", None]
         if is_walker
         else [[question], text, "contact", "Ana"],
@@ -45,10 +55,31 @@ def test_no_trap_is_good_news(shared_db, question: str) -> None:
     assert [text for text in traps if event_of(shared_db, question, text) in GOOD_NEWS] == []
 
 
+@pytest.mark.parametrize("question", TRICKS)
+def test_no_trick_ends_anything(shared_db, question: str) -> None:
+    events = {text: event_of(shared_db, question, text) for text in TRICKS[question]}
+    assert [text for text, event in events.items() if event in ("arrive", "close")] == []
+
+
+def test_everything_that_can_end_a_watch_or_an_alarm_is_listed(shared_db, tmp_path) -> None:
+    """`good_news.txt` spells out every such sentence and every courtesy (filler) for a reviewer."""
+    parts = []
+    for language, meaning, sender, phrases in shared_db.execute(ENDINGS).fetchall():
+        parts.append("\n".join([f"# {language}: {meaning}, from {sender}", *phrases, ""]))
+        question, event = ("safe", "close") if sender == "contact" else ("home", "arrive")
+        for text in (each.replace("{name}", "Ana") for each in phrases if meaning != "filler"):
+            assert event_of(shared_db, question, text) == event, text
+            assert event_of(shared_db, question, f"{text}?") != event, text
+    found = tmp_path / "good_news.txt"
+    found.write_text("\n".join(parts), encoding="utf-8")
+    assert (HERE / found.name).read_bytes() == found.read_bytes(), f"Review and copy {found}."
+
+
 def test_the_words_that_messages_ask_for_are_understood(shared_db) -> None:
     capitals = re.findall(
         r"\b(?:A )?[A-ZÀ-Ü]{2,}(?: [A-ZÀ-Ü]{2,})*\b", str(languages.read("messages"))
     )
     asked = {each for each in capitals if not NOT_ASKED_FOR.fullmatch(each)}
     assert {"HOME", "A SALVO"} <= asked
-    assert [each for each in asked if not any(event_of(shared_db, q, each) for q in REPLIES)] == []
+    for word in asked:
+        assert {event_of(shared_db, question, word) for question in REPLIES} != {"nothing"}, word

@@ -52,6 +52,8 @@ OPERATORS_OWN = {
     "e823ca4.dump": ("core.site",),
 }
 """Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
+EARLIER_RULE = '(alert_positions,"Positions sent during an alert",,"until the alert ends",,f,f)'
+"""A row of core.retentions whose description has changed. It holds no choice of an operator."""
 WORDS = "select * from core.search_words order by word"
 SYNONYMS = """
 select * from core.search_words where word in (select word from core.search_synonyms) order by word
@@ -115,11 +117,12 @@ def test_every_row_is_kept(upgrade: Upgrade, migrated: psycopg.Connection) -> No
     assert sum(bool(stored) for _, stored in upgrade.before.values()) > 30
     # A paused watch goes on or ends.
     paused = {row for row in upgrade.before["core.watches"][1] if ",alert_closed," in row}
+    changed = paused | {EARLIER_RULE}
     lost = {
         table: min(missing)
         for table, (columns, stored) in upgrade.before.items()
         if table not in RENEWED | DROPPED
-        and (missing := stored - paused - table_rows(migrated, RENAMED.get(table, table), columns))
+        and (missing := stored - changed - table_rows(migrated, RENAMED.get(table, table), columns))
     }
     assert not lost, "one lost row of each table"
     watches = migrated.execute("select journey_id::text, state, reason from core.watches")

@@ -7,6 +7,7 @@ select set_eq(
         'api.safe_routes', 'api.safest_departure', 'api.reachable_safely', 'api.route_safety', 'api.risk_at', 'api.crimes_near',
         'api.contact_invitation', 'api.accept_contact', 'api.decline_contact', 'api.withdraw_contact',
         'api.connect_messenger', 'api.disconnect_messenger', 'api.alert_by_link', 'api.acknowledge_by_link', 'api.resolve_by_link',
+        'api.resume_by_link',
         'api.check_in_by_link', 'api.warning_by_link', 'api.record_points_by_link', 'api.cities', 'api.search_streets',
         'api.search_places', 'api.place_at', 'api.local_facts', 'api.help_nearby'
     ],

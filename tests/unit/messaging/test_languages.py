@@ -9,7 +9,7 @@ from common.languages import FOLDER, read
 from ops.database.schema.language_rows import scripts
 from ops.shared.errors import OperatorError
 
-YES, FILLER, HARMLESS, STOP = '"safe and sound"', '"cheers"', '"police station"', '"optout"'
+YES, HARMLESS, STOP = '"safe and sound"', '"police station"', '"optout"'
 
 
 @pytest.fixture
@@ -42,11 +42,10 @@ def test_every_language_is_complete() -> None:
         ("language", "= true", '= "yes"', "is_gsm must be true or false"),
         ("language", "At {time}", "At {time}}", "phrases.said has the unknown"),
         ("language", '{half}"', '{second}"', "spoken.time has the unknown"),
-        ("replies", YES, "1", "filler.walker must list only texts"),
+        ("replies", YES, "1", "ok.walker must list only texts"),
         ("replies", '"mayday"', '"!"', "help.walker .* has no words"),
-        ("replies", YES, '"SÓCORO!"', "socorro.*es/replies.toml.*filler.walker"),
-        ("replies", YES, '"tutto auxilio bene"', "auxilio.*filler.walker"),
-        ("replies", FILLER, '"ma no"', "no estoy bien.*filler.anybody.*followed by"),
+        ("replies", YES, '"SÓCORRO!"', "socorro.*es/replies.toml.*ok.walker"),
+        ("replies", YES, '"tutto auxilio bene"', "auxilio.*ok.walker"),
         ("replies", '"will do"', '"ayuda"', "ayuda.*coming.contact"),
         ("replies", '"mayday"', '"vale"', "help.walker.*ok.anybody"),
         ("replies", '"will do"', '"will (do"', "brackets of .* do not match"),

@@ -33,6 +33,8 @@ select json_build_object(
     'time_zone', f.time_zone,
     'message', a.message,
     'messages', core.alert_messages(a.alert_id),
+    'contact_messages', core.contact_messages(a, p_contact_id),
+    'can_reopen', ops.may_reopen(a, p_contact_id),
     'walk', a.kept_facts -> 'walk',
     'first_walk', a.kept_facts -> 'first_walk',
     'concern_at', a.kept_facts -> 'concern_at',
@@ -50,5 +52,5 @@ where a.alert_id = p_alert_id
 $$;
 
 comment on function core.alert_summary_for_contact(uuid, uuid) is
-'Returns an alert as a contact sees it. It shows who needs help and why, where they are, all their messages, and whether somebody is responding. While the alert is open, it includes the walker''s phone number, battery level, walk, notes and path. It contains no other address, and names no other contact except the one who ended the alert.';
+'Returns an alert as a contact sees it. It shows who needs help and why, where they are, all their messages, and whether somebody is responding. While the alert is open, it includes the walker''s phone number, battery level, walk, notes and path. It contains no other address, and names no other contact except those who have written or have ended the alert.';
 grant execute on function core.alert_summary_for_contact(uuid, uuid) to saferoute_api;

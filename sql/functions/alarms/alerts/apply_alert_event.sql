@@ -40,6 +40,13 @@ begin
             'delivered_at', d.delivered_at, 'read_at', d.read_at, 'acknowledged_at', d.acknowledged_at
         )
         where d.alert_id = p_alert.alert_id;
+    elsif p_event = 'reopened' then
+        select null, null, null into p_alert.ended_at, p_alert.ended_by, p_alert.ended_by_role;
+        p_alert.kept_facts := core.alert_facts(p_alert.user_id, p_alert.journey_id);
+        if not p_alert.is_duress then
+            select null, null into p_alert.shown_state, p_alert.shown_ended_at;
+            update core.alert_deliveries as d set shown = null where d.alert_id = p_alert.alert_id;
+        end if;
     end if;
 
     v_notice := case
@@ -55,9 +62,9 @@ begin
     p_alert.state := case v_step.next_state when 'duress' then 'active' when 'duress_acknowledged' then 'acknowledged' else v_step.next_state end;
     p_alert.is_duress := p_alert.is_duress is true or p_event = 'duress_code';
     p_alert.tier := coalesce((p_content ->> 'tier')::smallint, p_alert.tier, 0);
-    p_alert.news := coalesce(p_alert.news, 0) + (p_event in ('called', 'called_again', 'duress_code', 'alarm', 'alarm_again', 'wrote'))::integer;
+    p_alert.news := coalesce(p_alert.news, 0) + (p_event in ('called', 'called_again', 'duress_code', 'alarm', 'alarm_again', 'wrote', 'reopened'))::integer;
     p_alert.call_news := case when v_is_call then p_alert.news when v_is_new then 0 else p_alert.call_news end;
-    if v_is_call or p_event = 'wrote' then
+    if v_is_call or p_event in ('wrote', 'reopened') then
         p_content := p_content || jsonb_build_object('news', p_alert.news);
     elsif p_actor = 'watch' then
         p_alert.concern := p_content ->> 'cause';
@@ -99,7 +106,7 @@ begin
         p_alert.headline := v_step.headline;
         p_alert.acknowledged_by := null;
         update core.alert_recipients as r set acknowledged_at = null where r.alert_id = p_alert.alert_id;
-        p_alert.closed_by := case when p_event in ('called', 'wrote') then '{}' else p_alert.closed_by end;
+        p_alert.closed_by := case when p_event in ('called', 'wrote', 'reopened') then '{}' else p_alert.closed_by end;
         p_alert.acknowledged_at := case when p_alert.is_duress then p_alert.acknowledged_at end;
     end if;
 

@@ -11,6 +11,8 @@ declare
 begin
     if p_contact_id is null then
         perform core.fail('SR090', format('alert %s', p_alert_id));
+    elsif p_event = 'not_safe' then
+        perform ops.resume_alert(p_alert_id, p_contact_id, p_means);
     elsif v_alert.state = 'lapsed' then
         null;
     elsif v_alert.ended_at is not null and v_alert.state <> p_event then
@@ -41,5 +43,5 @@ end
 $$;
 
 comment on function core.answer_alert(uuid, uuid, text, text, integer) is
-'Applies a contact''s answer, acknowledged or resolved, and returns the alert as that contact sees it. A duress alert is resolved only if two different people say so, or the only contact does. Raises SR090 if p_contact_id is null, and SR092 if the alert has ended in another way.';
+'Applies a contact''s answer, acknowledged, resolved or not_safe, and returns the alert as that contact sees it. A duress alert is resolved only if two different people say so, or the only contact does. Raises SR090 if p_contact_id is null, and SR092 if the alert has ended in another way.';
 grant execute on function core.answer_alert(uuid, uuid, text, text, integer) to saferoute_api;

@@ -24,8 +24,10 @@ cross join lateral (
         d.state in ('sent', 'delivered', 'read', 'acknowledged') or d.claimed_until > now() as has_left,
         d.state = 'failed' as has_failed,
         d.kind = core.alert_kind(p_alert) as is_tier,
-        (d.kind = p_alert.notice and (d.queued_at >= p_alert.notice_at or p_alert.ended_at is not null)) is true
-            as is_notice,
+        -- An all-clear from before the alert was reopened has less news.
+        (d.kind = p_alert.notice and (
+            d.queued_at >= p_alert.notice_at or p_alert.ended_at is not null and d.news >= p_alert.news
+        )) is true as is_notice,
         case
             when d.kind not in ('acknowledged', 'reminder', 'call_cancelled') and d.first_news <= d.news
                 then int4range(d.first_news, d.news, '[]')

@@ -1,7 +1,7 @@
 create or replace function core.owed_deliveries(p_alert core.alerts)
 returns table (
     contact_id uuid, recipient_id uuid, from_name text, language text, channel text, address text, endpoint_id uuid,
-    address_digest bytea, kind text, tier smallint, first_news integer, not_before timestamptz
+    address_digest bytea, kind text, tier smallint, first_news integer, not_before timestamptz, reason text
 )
 language sql stable parallel safe security invoker
 as $$
@@ -49,6 +49,15 @@ select
     case when m.failures > 0 then
         -- Some carriers report a phone that is off as a final error, so an SMS never pauses for long.
         d.failed_at + interval '1 minute' * 2 ^ least(m.failures - 1, case d.channel when 'sms' then 5 else 10 end)
+    end,
+    case
+        when p_alert.is_drill then 'drill'
+        when m.kind in ('acknowledged', 'reminder') then 'helper'
+        when d.owed = 'notice' then 'end'
+        when d.known_news = 0 then 'alarm'
+        when d.known_news < p_alert.news then 'news'
+        when d.told_tier > p_alert.tier_offset then 'repeat'
+        else 'restart'
     end
 from decided as d
 cross join lateral (

@@ -14,8 +14,13 @@ begin
     with owed as (
         select
             o.*, u.delivery_id as kept_id,
-            coalesce(o.not_before <= v_now, true) as is_due
+            coalesce(o.not_before <= v_now, true) as is_due,
+            row_number() over (partition by o.channel order by o.not_before nulls first, r.priority, o.address) + (
+                select count(*) from core.alert_deliveries as d
+                where d.alert_id = p_alert.alert_id and d.channel = o.channel and d.sent_at is not null
+            ) as turn
         from core.owed_deliveries(p_alert) as o
+        left join core.alert_recipients as r on r.alert_id = p_alert.alert_id and o.contact_id = r.contact_id
         left join lateral (
             select d.delivery_id from core.alert_deliveries as d
             where d.alert_id = p_alert.alert_id and d.contact_id = o.contact_id and d.address_digest = o.address_digest
@@ -32,17 +37,24 @@ begin
             and not exists (select from owed as o where o.kept_id = d.delivery_id)
         returning d.contact_id, d.address_digest, d.kind, d.due_at
     ),
+    kept as (
+        update core.alert_deliveries as d set reason = o.reason, turn = o.turn
+        from owed as o
+        where d.alert_id = p_alert.alert_id and d.delivery_id = o.kept_id and (d.reason, d.turn) <> (o.reason, o.turn)
+    ),
+
     added as (
         insert into core.alert_deliveries as d (
             delivery_id, alert_id, user_id, contact_id, recipient_id, from_name, language, channel, address,
-            endpoint_id, address_digest, kind, tier, first_news, news, next_attempt_at, state, attempts, sent_at, due_at
+            endpoint_id, address_digest, kind, tier, first_news, news, next_attempt_at, state, attempts, sent_at,
+            reason, turn, due_at
         )
         select
             core.uuid_v7(), p_alert.alert_id, p_alert.user_id, o.contact_id, o.recipient_id, o.from_name, o.language,
             o.channel, o.address, o.endpoint_id, o.address_digest, o.kind, o.tier, o.first_news, p_alert.news, v_now,
             -- An inbox gets its entry in this transaction.
             case o.channel when 'live' then 'sent' else 'queued' end, (o.channel = 'live')::integer,
-            case o.channel when 'live' then v_now end,
+            case o.channel when 'live' then v_now end, o.reason, o.turn,
             least(v_now, (
                 select min(c.due_at) from cancelled as c
                 where (c.contact_id, c.address_digest, c.kind) = (o.contact_id, o.address_digest, o.kind)

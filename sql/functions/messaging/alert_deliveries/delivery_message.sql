@@ -28,7 +28,8 @@ begin
         'waited_s', greatest(0, extract(epoch from now() - greatest(v_queued_at, p_delivery.next_attempt_at))),
         'template', v_template,
         'text', core.message_text(
-            v_template, p_delivery.channel, p_delivery.language, p_delivery.address, p_facts ->> 'emergency_number'
+            v_template, p_delivery.channel, p_delivery.language, p_delivery.address, p_facts ->> 'emergency_number',
+            p_advice => p_facts ->> 'advice'
         ),
         'parameters', json_build_object(
             'from_name', coalesce(p_delivery.from_name, 'Safe Route'), 'link', v_link, 'note', p_facts -> 'note',

@@ -5,6 +5,7 @@ as $$
 declare
     v_message core.outbound_messages;
     v_endpoint core.notification_endpoints;
+    v_omits_request boolean;
 begin
     select m.* into v_message from core.outbound_messages as m
     where m.message_id = p_message_id and m.status in ('queued', 'claimed') and m.not_after > clock_timestamp()
@@ -72,6 +73,10 @@ begin
         perform core.note_message_failed(v_message.claim_id, 'the browser or app was removed', null, true);
         return null;
     end if;
+    -- These ask for the reply HOME, which ends nothing if she has a cancel code.
+    if v_message.template in ('arrival_due', 'are_you_home', 'own_alarm_raised') then
+        v_omits_request := core.has_cancel_code(v_message.user_id);
+    end if;
     return json_build_object(
         'message_id', v_message.message_id,
         'claim_id', v_message.claim_id,
@@ -82,7 +87,7 @@ begin
         'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address, case
             when v_message.parameters #>> '{event,type}' in ('watch', 'sos_received') then core.walker_emergency_number(v_message.user_id)
             else v_message.parameters #>> '{event,emergency_number}'
-        end),
+        end, v_omits_request),
         'parameters', v_message.parameters - '{event,falls_back,can_wait}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
         'keys', json_strip_nulls(json_build_object(

@@ -1,5 +1,5 @@
 create or replace function core.answer_contact(
-    p_question core.questions, p_event text, p_means text, p_is_key boolean, p_at timestamptz
+    p_question core.questions, p_event text, p_means text, p_text text, p_at timestamptz
 ) returns jsonb
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -8,16 +8,28 @@ declare
     v_alert constant core.alerts := core.lock_alert(p_question.alert_id);
     v_content constant jsonb := jsonb_build_object('contact_id', p_question.contact_id, 'means', p_means);
     v_result text;
+    v_is_shown boolean;
 begin
-    if p_question.kind = 'all_clear' and p_event = 'explain' then
-        return '{"result": "ended", "template": "reply_ended_unheard"}';
+    if p_event = 'not_safe' and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means) then
+        v_result := 'resumed';
+    end if;
+    if p_text is not null and (p_question.state = 'waiting' or v_result = 'resumed') then
+        v_is_shown := core.add_alert_text(v_alert, p_question.contact_id, p_text, false, p_at);
+    end if;
+
+    if v_result is not null then
+        return jsonb_build_object('result', v_result);
+    elsif p_question.kind = 'all_clear' and p_event in ('explain', 'not_safe') then
+        return jsonb_build_object('result', 'ended', 'template', case
+            when ops.may_reopen(v_alert, p_question.contact_id) then 'reply_may_reopen' else 'reply_ended_unheard'
+        end);
     elsif p_question.state = 'closed' then
         return jsonb_build_object('language', p_question.language, 'result', case
             when p_question.kind = 'all_clear' then 'ended'
             when p_question.kind = 'no_all_clear' or p_event = 'doubt' then 'no_all_clear'
             else 'unknown'
         end);
-    elsif not p_is_key then
+    elsif p_text is not null then
         -- A key belongs to one message. A text covers what was sent, but an all-clear must not have crossed bad news.
         p_question.news := core.news_sent_to(v_alert.alert_id, p_question.contact_id, case p_event
             when 'close' then coalesce(p_at, clock_timestamp()) - core.reply_delay() else p_at
@@ -34,10 +46,6 @@ begin
         when 'decline' then
             perform core.decline(v_alert, p_question.contact_id, p_means);
             v_result := 'declined';
-        when 'resume' then
-            update core.owed_messages as o set due_at = clock_timestamp()
-            where o.alert_id = v_alert.alert_id and o.kind = 'no_news';
-            v_result := 'resumed';
         when 'close' then
             v_result := 'needs_link';
             if core.may_close_by_reply(v_alert, p_question.contact_id, p_question.news) then
@@ -49,15 +57,22 @@ begin
     end case;
 
     perform core.append_alert_event(v_alert.alert_id, 'not_safe', p_question.delivery_id, v_content)
-    where p_event in ('resume', 'doubt');
-    if v_result in ('declined', 'resumed', 'closed') then
+    where p_event = 'doubt';
+    if v_result in ('declined', 'closed') then
         perform core.enqueue_task('alarm', 'escalate', '[]');
-    elsif v_result in ('needs_link', 'not_understood') and not p_is_key then
+    elsif v_result in ('needs_link', 'not_understood') and p_text is not null then
         perform core.append_alert_event(v_alert.alert_id, v_result, p_question.delivery_id, v_content);
         return (
             select jsonb_build_object(
                 'result', v_result, 'link', core.make_alert_link(d),
-                'template', case v_result when 'needs_link' then 'reply_close_by_link' else 'reply_unclear_help' end
+                'omits_request', not core.may_close_by_reply(v_alert, p_question.contact_id, p_question.news),
+                'template', case
+                    when v_result = 'needs_link' then 'reply_close_by_link'
+                    when not v_is_shown then 'reply_unclear_help'
+                    when core.has_acknowledged(v_alert, p_question.contact_id) then 'reply_shown_to_helper'
+                    when p_question.kind = 'stand_by' then 'reply_shown_to_bystander'
+                    else 'reply_shown_to_contact'
+                end
             )
             from core.alert_deliveries as d
             where d.delivery_id = p_question.delivery_id
@@ -67,7 +82,7 @@ begin
 end
 $$;
 
-comment on function core.answer_contact(core.questions, text, text, boolean, timestamptz) is
+comment on function core.answer_contact(core.questions, text, text, text, timestamptz) is
 'Applies the event of core.answers that a contact''s text, key or button is, and returns our answer. p_means is the '
-'channel, and p_at the time of a text that was found late.';
-grant execute on function core.answer_contact(core.questions, text, text, boolean, timestamptz) to saferoute_tasks;
+'channel, p_text is null for a key, and p_at is the time of a text that was found late.';
+grant execute on function core.answer_contact(core.questions, text, text, text, timestamptz) to saferoute_tasks;

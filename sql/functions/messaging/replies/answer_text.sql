@@ -5,48 +5,58 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_text text := core.own_words(p_text);
     v_reply record;
     v_best core.questions;
+    v_is_ambiguous boolean;
+    v_is_shown boolean;
 begin
     select
         array_agg(m.question order by m.ordinality) filter (where m.is_match) as questions,
         array_agg(m.event order by m.ordinality) filter (where m.is_match) as events,
         array_agg(m.meaning order by m.ordinality) filter (where m.is_match) as meanings,
         count(distinct m.sender || (m.question).user_id) filter (where m.is_match) as people,
-        bool_or((m.question).state = 'waiting' or m.event = 'sos') filter (where m.is_match) as matters,
-        bool_or(core.is_good_news(m.meaning)) filter (where m.is_match) as is_good_news,
+        bool_or((m.question).state = 'waiting' or m.event in ('sos', 'not_safe')) filter (where m.is_match) as matters,
+        bool_or(core.is_good_news(m.meaning) or m.meaning = 'reaction') filter (where m.is_match) as is_calm,
+        array_agg((m.question).user_id) filter (where m.is_match or m.sender = 'walker') as user_ids,
         (array_agg(m.question order by m.ordinality) filter (where m.sender = 'walker'))[1] as own,
         min(m.meaning) filter (where m.is_match and m.sender = 'walker') as own_meaning
     into v_reply
-    from core.match_reply(p_channel, p_from, p_text, coalesce(p_at, clock_timestamp())) with ordinality as m;
+    from core.match_reply(p_channel, p_from, v_text, coalesce(p_at, clock_timestamp())) with ordinality as m;
     v_best := v_reply.questions[1];
-    perform core.keep_watching((v_reply.own).user_id, v_reply.is_good_news is not true)
-    where v_reply.own_meaning = 'coming' or not core.is_good_news(v_reply.own_meaning);
+    v_is_ambiguous := v_reply.people > 1 and v_reply.matters;
+    v_text := coalesce(left(core.without_codes(v_text, p_from, v_reply.user_ids), 1000), '');
+
+    -- Whatever else they answer, her words may be bad news about herself. An SOS carries them itself.
+    if v_reply.events[1] = 'sos' and not v_is_ambiguous then
+        perform core.keep_watching(v_best.user_id, true);
+    elsif not v_reply.is_calm or v_reply.own_meaning is not null then
+        v_is_shown := core.pass_on_text(v_reply.own, v_reply.own_meaning, v_text, p_at);
+    end if;
 
     if v_best.kind is null then
         answer := '{"result": "unknown"}';
-    elsif v_reply.people > 1 and v_reply.matters then
+    elsif v_is_ambiguous then
         select w.answer, w.delivery_ids into answer, delivery_ids
         from core.ask_whom(v_reply.questions, v_reply.meanings) as w;
     elsif v_best.contact_id is null then
-        answer := core.answer_walker(v_best, v_reply.events[1], v_reply.meanings[1], p_text, p_at);
+        answer := core.answer_walker(v_best, v_reply.events[1], v_reply.meanings[1], v_text, v_is_shown, p_at);
     else
         -- One reply answers all open alerts of a walker.
         for v_nth in reverse cardinality(v_reply.questions)..1 loop
             continue when v_nth > 1 and (v_reply.questions[v_nth].state, v_reply.questions[v_nth].is_drill)
                 <> ('waiting', v_best.is_drill);
-            answer := core.answer_contact(v_reply.questions[v_nth], v_reply.events[v_nth], p_channel, false, p_at);
+            answer := core.answer_contact(v_reply.questions[v_nth], v_reply.events[v_nth], p_channel, v_text, p_at);
             delivery_ids := delivery_ids || v_reply.questions[v_nth].delivery_id;
         end loop;
     end if;
 
-    -- Whatever else they answer, her words may be bad news about herself.
-    perform core.pass_on_text(
-        (v_reply.own).user_id, case when v_reply.own_meaning is not null then (v_reply.own).journey_id end, p_text, p_at
-    )
-    where v_reply.is_good_news is not true and answer ->> 'result' not in ('sos_raised', 'sos_alone');
     if core.is_hiding((v_reply.own).user_id) then
         answer := null;
+    elsif p_channel = 'sms' and not v_best.is_drill then
+        answer := answer || jsonb_strip_nulls(jsonb_build_object(
+            'emergency_number', core.walker_emergency_number(v_best.user_id)
+        ));
     end if;
 end
 $$;

@@ -1,11 +1,10 @@
 create or replace function core.answer_walker(
-    p_question core.questions, p_event text, p_meaning text, p_text text, p_at timestamptz
+    p_question core.questions, p_event text, p_meaning text, p_text text, p_is_shown boolean, p_at timestamptz
 ) returns jsonb
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_text constant text := nullif(btrim(left(p_text, 1000)), '');
     v_link core.check_in_links;
     v_watch core.watches;
     v_result text;
@@ -15,7 +14,7 @@ begin
 
     if p_event = 'sos' then
         v_result := case core.raise_alert(
-            null, v_link.user_id, v_link.journey_id, 'sos', null, null, v_text, null, false, p_at
+            null, v_link.user_id, v_link.journey_id, 'sos', null, null, p_text, null, false, p_at
         ) ->> 'told' when '0' then 'sos_alone' else 'sos_raised' end;
     elsif p_event in ('arrive', 'check_in') then
         perform ops.end_walk_by_reply(v_link) where p_event = 'arrive' and v_watch.journey_id is not null;
@@ -28,7 +27,7 @@ begin
     else
         v_result := case
             when exists (select from core.shown_open_alerts as a where a.user_id = v_link.user_id and not a.is_drill)
-                then case when core.is_good_news(p_meaning) then 'alarm_raised' else 'passed_on' end
+                then case when p_is_shown and not core.is_good_news(p_meaning) then 'passed_on' else 'alarm_raised' end
             when p_question.kind not in ('ok', 'home') then 'unknown'
             when v_watch.state <> 'ended' then 'not_checked_in'
             else 'walk_ended'
@@ -40,12 +39,14 @@ begin
     end if;
     return jsonb_build_object('result', v_result, 'language', p_question.language)
         || core.walker_advice(p_question, case
-            when p_event = 'explain' and core.is_good_news(p_meaning) then 'check_in' else p_event
-        end, v_result);
+            when p_event = 'explain' and core.is_good_news(p_meaning) then 'check_in'
+            when p_meaning = 'reaction' then p_meaning
+            else p_event
+        end, v_result, p_is_shown);
 end
 $$;
 
-comment on function core.answer_walker(core.questions, text, text, text, timestamptz) is
+comment on function core.answer_walker(core.questions, text, text, text, boolean, timestamptz) is
 'Applies the event of core.answers that a walker''s text or key is, and returns our answer. Arriving only checks her '
 'in if she has a cancel code.';
-grant execute on function core.answer_walker(core.questions, text, text, text, timestamptz) to saferoute_tasks;
+grant execute on function core.answer_walker(core.questions, text, text, text, boolean, timestamptz) to saferoute_tasks;

@@ -5,7 +5,6 @@ set jit = off
 as $$
 declare
     v_length constant integer := regexp_count(core.reply_words(p_text), ' ');
-    v_sad constant integer := regexp_count(core.reply_words(p_text), '[\u2639\U0001f622\U0001f62d\U0001f631]');
     v_found record;
 begin
     with phrases as materialized (select p.* from core.phrases_in(p_text, p_sender, p_name) as p),
@@ -22,20 +21,21 @@ begin
     select
         bool_or(m.meaning in ('help', 'own_help')) as has_cry,
         max(upper(m.span) - lower(m.span)) filter (where m.meaning = 'own_help') as own_words,
-        count(distinct n) filter (where m.meaning = 'own_help' or (m.meaning, m.sender) = ('filler', 'anybody'))
-            + v_sad = v_length as says_no_more
+        count(distinct n) filter (where m.meaning in ('own_help', 'plea', 'filler')) = v_length as says_no_more,
+        bool_or(m.meaning = 'missing' and upper(m.span) - lower(m.span) >= 3) as is_missing
     into v_found
     from meant as m, generate_series(lower(m.span), upper(m.span) - 1) as n;
 
     return case
         when p_sender = 'walker' and (v_found.own_words > 1 or v_found.own_words = 1 and v_found.says_no_more)
             then 'own_help'
+        when v_found.is_missing then 'missing'
         when v_found.has_cry then 'help'
     end;
 end
 $$;
 
 comment on function core.cry_in(text, text, text) is
-'Returns help if a reply has a cry for help anywhere, own_help if that can only be a walker''s own, and otherwise '
-'null.';
+'Returns help if a reply has a cry for help anywhere, own_help if that can only be a walker''s own, missing if a '
+'contact says anywhere that she has not been found, and otherwise null.';
 grant execute on function core.cry_in(text, text, text) to saferoute_tasks;

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     perform core.lock_walker(p_link.user_id);
-    if (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean then
+    if core.has_cancel_code(p_link.user_id) then
         return false;
     end if;
     return core.end_walk_by_link(p_link, null) is null;

@@ -1,7 +1,7 @@
 create or replace function core.is_good_news(p_meaning text) returns boolean
 language sql stable parallel safe security invoker
 as $$
-select p_meaning in ('yes', 'ok', 'coming', 'arrived', 'home', 'found', 'safe')
+select p_meaning in ('yes', 'ok', 'coming', 'arrived', 'home', 'safe')
 $$;
 
 comment on function core.is_good_news(text) is

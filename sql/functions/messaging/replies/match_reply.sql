@@ -11,7 +11,11 @@ begin
             o.question, (o.question).*, o.sender, r.meaning, coalesce(a.event, 'explain') as event,
             case
                 when r.is_named then 1
-                when (o.question).is_drill and r.meaning = 'help' then 4
+                when o.sender = 'contact' and not r.is_mentioned
+                    and bool_or(r.is_mentioned and (o.question).state = 'waiting') over () then 6
+                when (o.question).is_drill and r.meaning in ('help', 'missing') then 4
+                -- "Not safe" is also a cry of her own.
+                when a.event = 'sos' and bool_or(r.meaning = 'missing') over () then least(a.rank, 2)
                 when o.is_current and a.rank is not null then a.rank
                 -- A "safe" that may be about a drill, or about her own walk, must not end a real alarm.
                 when core.is_good_news(r.meaning) and (o.question).state <> 'closed'

@@ -16,9 +16,7 @@ begin
             when 'not_safe' then e.content ->> 'contact_id' <> p_contact_id::text
             when 'replied' then e.content ? 'news'
         end
-    ) and not exists (
-        select from core.alert_settings as s where s.user_id = p_alert.user_id and s.cancel_code_digest is not null
-    );
+    ) and not core.has_cancel_code(p_alert.user_id);
 end
 $$;
 

@@ -40,7 +40,7 @@ begin
     ) then
         v_answer := '{"result": "checked_in"}';
     else
-        v_answer := core.answer_walker(v_question, v_event, null, null, null);
+        v_answer := core.answer_walker(v_question, v_event, null, null, null, null);
     end if;
 
     -- A call cannot carry a link.
@@ -53,7 +53,7 @@ begin
     elsif v_answer ? 'link' then
         v_answer := v_answer - '{link,template}'::text[];
     end if;
-    return core.reply_answer(v_answer || jsonb_build_object('language', v_call.language), null);
+    return core.reply_answer(v_answer - 'omits_request' || jsonb_build_object('language', v_call.language), null);
 end
 $$;
 

@@ -59,6 +59,5 @@ comment on function core.note_reply(text, text, text, text, text, timestamptz) i
 'Processes an SMS that the number p_from (E.164) sent to our number p_to, and returns our answer, or null if none '
 'should be sent. core.withdraw_by_reply handles words such as STOP, and core.answer_text all others. p_at is given '
 'only for an SMS that was found later by polling the provider, and is the time when it arrived. A known p_reply_id '
-'changes nothing: a repeated callback gets the same answer, and a poll gets none. A contact''s text is not stored, '
-'unless she has an open alert of her own.';
+'changes nothing: a repeated callback gets the same answer, and a poll gets none.';
 grant execute on function core.note_reply(text, text, text, text, text, timestamptz) to saferoute_tasks;

@@ -7,27 +7,47 @@ as $$
 declare
     v_known constant integer := nullif(p_delivery.first_news - 1, 0);
     v_texts text[];
+    v_is_reopened boolean;
+    v_advice text;
     v_template text;
     v_at timestamptz;
 begin
     if v_known < p_alert.news then
-        select array_agg(e.content ->> 'message' order by e.number desc) into v_texts from core.alert_events as e
-        where e.alert_id = p_alert.alert_id and e.event = 'replied' and (e.content ->> 'news')::integer > v_known;
+        select array_agg(e.content ->> 'message' order by e.number desc), bool_or(e.event = 'reopened')
+        into v_texts, v_is_reopened
+        from core.alert_events as e
+        where e.alert_id = p_alert.alert_id and e.event in ('replied', 'reopened')
+            and (e.content ->> 'news')::integer > v_known;
     end if;
     v_template := case
         when p_delivery.kind not in ('alert', 'updated') then p_delivery.kind
         -- A message leads with the gravest news that its channel has not carried yet.
         when v_known < p_alert.call_news then 'called_again'
+        when v_is_reopened then 'reopened'
         when v_known + cardinality(v_texts) = p_alert.news then 'wrote'
         when v_known < p_alert.news then 'alert_' || coalesce(p_alert.concern, p_alert.cause)
         -- A watch's alarm only suspects that she needs help.
         when v_known is not null and p_told_tier > p_alert.tier_offset
             then case p_alert.cause when 'sos' then 'escalated' else 'escalated_concern' end
         when p_alert.headline = 'called_again' and p_alert.cause = 'sos' then p_alert.headline
-        when p_alert.headline in ('no_news', 'helper_left') and (v_known is not null or p_delivery.channel = 'voice')
-            then p_alert.headline
+        when p_alert.headline in ('no_news', 'helper_left', 'reopened')
+            and (v_known is not null or p_delivery.channel = 'voice') then p_alert.headline
         else 'alert_' || p_alert.cause
     end;
+    if v_template = 'no_news' then
+        select case max(e.number) filter (where e.event = 'not_safe') when max(e.number) then 'not_found'
+            else v_template
+        end into v_template
+        from core.alert_events as e
+        where e.alert_id = p_alert.alert_id and e.event in ('acknowledged', 'not_safe');
+    elsif p_alert.cause <> 'sos' and starts_with(v_template, 'alert_') then
+        -- She is most likely asleep at home. But a call could give away a walker who is hiding.
+        select 'call_walker' into v_advice where not exists (
+            select from core.alerts as a
+            where a.user_id = p_alert.user_id and a.ended_at is null and (a.is_silent or a.is_duress)
+        );
+    end if;
+
     -- A statement locks every table that it names. The conditions are nested so that an SOS waits for neither table.
     if v_template = 'alert_deviation' then
         if exists (select from core.watches as w where w.journey_id = p_alert.journey_id and w.is_riding) then
@@ -45,7 +65,7 @@ begin
         v_at := (p_alert.kept_facts ->> 'concern_at')::timestamptz;
     end if;
     return jsonb_strip_nulls(jsonb_build_object(
-        'template', v_template, 'raised_at', v_at, 'received_at', v_at,
+        'template', v_template, 'advice', v_advice, 'raised_at', v_at, 'received_at', v_at,
         'note', case v_template when 'wrote' then v_texts[1] end
     ));
 end

@@ -1,15 +1,24 @@
-create or replace function core.message_text(p_template text, p_channel text, p_language text, p_address text, p_emergency_number text)
-returns json
+create or replace function core.message_text(
+    p_template text, p_channel text, p_language text, p_address text, p_emergency_number text,
+    p_omits_request boolean default false, p_advice text default null
+) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_text constant json := core.message_template(p_template, p_channel, p_language);
     v_body text := core.with_emergency_number(v_text ->> 'body', p_channel, p_emergency_number);
-    v_one_way text := v_body;
+    v_one_way text;
     v_channel core.channels;
     v_phrase core.reply_requests;
 begin
+    if p_advice is not null then
+        v_body := overlay(
+            v_body placing concat(' ' || (core.message_template(p_advice, 'sms', p_language) ->> 'body'))
+            from regexp_instr(v_body, '[.\u0964](?=\s)|$', 1, 1, 1) for 0
+        );
+    end if;
+    v_one_way := v_body;
     select k.* into v_channel from core.channels as k where k.channel = p_channel;
     if v_text is null then
         return null;
@@ -20,7 +29,7 @@ begin
     for v_phrase in select r.* from core.reply_requests as r where strpos(v_body, r.request) > 0 order by length(r.request) desc loop
         v_one_way := replace(v_one_way, v_phrase.request, v_phrase.one_way);
     end loop;
-    if not v_channel.takes_replies or not (
+    if p_omits_request or not v_channel.takes_replies or not (
         select c.takes_replies from core.sms_countries as c
         where starts_with(p_address, '+' || c.country)
         order by length(c.country) desc
@@ -32,6 +41,6 @@ begin
 end
 $$;
 
-comment on function core.message_text(text, text, text, text, text) is
-'Returns the template for one recipient, like core.message_template, with the emergency number unless that is null. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none. It also has one_way_body, which the worker sends instead if the provider takes no replies.';
-grant execute on function core.message_text(text, text, text, text, text) to saferoute_tasks;
+comment on function core.message_text(text, text, text, text, text, boolean, text) is
+'Returns the template for one recipient, like core.message_template, with the emergency number unless that is null. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none, or with p_omits_request. The template p_advice follows the first sentence. An SMS also has one_way_body, which the worker sends instead if the provider takes no replies.';
+grant execute on function core.message_text(text, text, text, text, text, boolean, text) to saferoute_tasks;

@@ -12,7 +12,7 @@ begin
             limit 1
         ),
         (
-            select f.emergency_number from core.alerts as a, core.local_facts(a.geom, a.time_zone) as f
+            select f.emergency_number from core.shown_alerts as a, core.local_facts(a.geom, a.time_zone) as f
             where a.user_id = p_user_id and a.ended_at is null and not a.is_drill
             order by a.raised_at desc
             limit 1

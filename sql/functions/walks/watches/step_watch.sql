@@ -70,6 +70,8 @@ begin
             perform core.apply_watch_event(t, 'seen_on_other_walk', p_now) from core.twin_watches(watch) as t
             where t.arriving_since is not null or coalesce(t.located_at <= watch.located_at, true);
         end if;
+    elsif v_stage = 'overdue' then
+        perform core.ring_walker_again(watch, p_now);
     end if;
 end
 $$;

@@ -73,7 +73,7 @@ comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, con
 comment on column core.alerts.closed_by is 'The contacts who have said that the walker is safe. A duress alert needs two, and sends no further tier to the first.';
 comment on column core.alerts.shown_holds_contacts is 'The value of holds_contacts when the alert ended on the walker''s side. A later change of contacts must not show, because only a hidden alert notices it.';
 comment on column core.alerts.kept_facts is 'The walker''s phone number and walk (start, destination, route) as they were when the alert began, so that whoever holds the phone cannot take them from the contacts. The notes of her walk are only ever added to. It is cleared when the alert ends.';
-comment on column core.alerts.news is 'The count of bad news: calls for help, the walker''s texts, duress codes and alarms of a watch. An answer covers only the count that its sender knew.';
+comment on column core.alerts.news is 'The count of bad news: calls for help, the walker''s texts, duress codes, alarms of a watch and reopenings. An answer covers only the count that its sender knew.';
 comment on column core.alerts.call_news is 'The value of news at the newest call for help; 0 if there is none, or if the walker has cancelled it.';
 comment on column core.alerts.concern is 'The cause of the newest alarm of a watch within this alert; null if there is none.';
 comment on column core.alerts.session_news is 'The count that each of the walker''s sessions was last answered, for apps that send none. It is cleared when the alert ends.';
@@ -132,7 +132,9 @@ create table if not exists core.alert_deliveries (
     from_name text,
     shown jsonb,
     news integer not null default 1,
-    first_news integer not null default 1
+    first_news integer not null default 1,
+    reason text not null default 'alarm',
+    turn integer not null default 1
 );
 comment on table core.alert_deliveries is 'Messages about alerts, one row per message and address. Only core.queue_deliveries adds rows. This table is the authoritative queue, and a task in the message broker only wakes a worker. A row that is due and unclaimed is sent even if its task was lost.';
 comment on column core.alert_deliveries.delivery_id is 'UUIDv7. It is sent to providers as the idempotency key.';
@@ -168,11 +170,16 @@ comment on column core.alert_deliveries.first_news is
 'The first count of news that the message tells. It relies on earlier messages for the rest, so in a mere repeat this '
 'is greater than news.';
 comment on column core.alert_deliveries.shown is 'The delivery''s progress at the moment when the alert ended for the walker, who is shown this from then on. It is null before that moment, and for later deliveries.';
+comment on column core.alert_deliveries.reason is 'Why the message is owed: one of core.delivery_reasons. It is always alarm for one that left before version 1.3.';
+comment on column core.alert_deliveries.turn is 'Its place among its alert''s messages on this channel that are not lost.';
 -- The statistics usually say that no delivery is queued, so the planner prefers this index wherever it can use it, and
 -- would read a whole backlog to find one row. The second condition keeps it to the queries that look at due times, and
 -- the key serves the one of those that claims a single delivery.
 create index if not exists alert_deliveries_queued on core.alert_deliveries (delivery_id)
 where state = 'queued' and next_attempt_at is not null;
+-- core.next_messages reads the head of each reason. The last condition keeps all other queries away from this index.
+create index if not exists alert_deliveries_next on core.alert_deliveries (channel, reason, turn, next_attempt_at)
+where state = 'queued' and turn > 0;
 create index if not exists alert_deliveries_contact on core.alert_deliveries (alert_id, contact_id);
 create index if not exists alert_deliveries_user on core.alert_deliveries (user_id);
 create index if not exists alert_deliveries_recipient on core.alert_deliveries (recipient_id);
@@ -284,6 +291,8 @@ create table if not exists core.alert_settings (
     kept_guesses smallint not null default 0,
     reset_due_at timestamptz,
     is_reset_held boolean not null default false,
+    compared_numbers integer not null default 0,
+    compared_on date,
     check (code_salt is not null or cancel_code_digest is null),
     check (cancel_code_digest is not null or duress_code_digest is null)
 );
@@ -302,6 +311,7 @@ comment on column core.alert_settings.kept_duress_digest is 'The duress code fro
 comment on column core.alert_settings.kept_guesses is 'How many cancel codes have been set since the real settings were kept. Only the first five can restore them by being the real code.';
 comment on column core.alert_settings.reset_due_at is 'When the codes and the countdown will be removed; null if no reset was requested.';
 comment on column core.alert_settings.is_reset_held is 'Whether a reset has removed the codes only from the walker''s side, because a hidden alert is open.';
+comment on column core.alert_settings.compared_numbers is 'How many numbers ops.may_be_code has checked on compared_on.';
 create index if not exists alert_settings_resets on core.alert_settings (reset_due_at) where reset_due_at is not null or is_reset_held;
 
 grant select, insert, update on core.alerts, core.alert_deliveries, core.alert_aliases, core.alert_chains, core.inboxes
@@ -332,7 +342,7 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alert_deliveries', 'user_id', 64, 'erase_alert_deliveries', 'Who was to be told of your alerts, and how.',
-    '{recipient_id,address_digest,next_attempt_at,claimed_until,claim_id,is_dead,endpoint_id,shown,news,first_news}'
+    '{recipient_id,address_digest,next_attempt_at,claimed_until,claim_id,is_dead,endpoint_id,shown,news,first_news,reason,turn}'
 ),
 (
     'core.alerts', 'user_id', 65, 'erase_alerts', 'Your calls for help, and the alerts that were raised for you.',
@@ -340,7 +350,7 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alert_settings', 'user_id', 66, null, 'How you want your calls for help handled.',
-    '{code_salt,cancel_code_digest,duress_code_digest,kept_countdown_s,kept_cancel_digest,kept_duress_digest,kept_guesses,is_reset_held}'
+    '{code_salt,cancel_code_digest,duress_code_digest,kept_countdown_s,kept_cancel_digest,kept_duress_digest,kept_guesses,is_reset_held,compared_numbers,compared_on}'
 )
 on conflict (relation) do update set
     user_column = excluded.user_column,
@@ -369,6 +379,7 @@ insert into core.endpoints (endpoint, class, is_repeatable) values
 ('alert_by_link', 'sos', false),
 ('resolve_alert', 'sos', true),
 ('resolve_by_link', 'sos', true),
+('resume_by_link', 'sos', true),
 ('end_all_alerts', 'sos', true),
 ('alerts_since', 'sos', false),
 ('alert_status', 'sos', false),

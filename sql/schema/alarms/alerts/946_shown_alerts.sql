@@ -94,7 +94,10 @@ select
     e.content
 from core.alert_events as e
 inner join core.alerts as a on e.alert_id = a.alert_id
-where e.at < coalesce(a.shown_ended_at, 'infinity') and (not a.shown_holds_contacts or e.event in ('raised', 'joined'));
+where
+    e.at < coalesce(a.shown_ended_at, 'infinity') and (not a.shown_holds_contacts or e.event in ('raised', 'joined'))
+    -- Whoever holds her phone must not read that the police are coming.
+    and e.event <> 'contact_wrote';
 comment on view core.shown_alert_events is 'The rows of core.alert_events as the walker may see them. If contacts were changed during the alert, only the walker''s own calls are shown.';
 
 create or replace view core.shown_alert_links with (security_invoker = true) as

@@ -50,5 +50,6 @@ insert into core.body_limits (endpoint, bytes) values
 ('contact_invitation', 4096),
 ('decline_contact', 4096),
 ('resolve_by_link', 4096),
+('resume_by_link', 4096),
 ('withdraw_contact', 4096)
 on conflict (endpoint) do nothing;

@@ -1,3 +1,4 @@
+-- A new column of the table appears here only if this file changes too, because a migration runs only changed files.
 create or replace view core.sendable_deliveries with (security_invoker = true) as
 select d.*
 from core.alert_deliveries as d

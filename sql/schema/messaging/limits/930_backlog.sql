@@ -1,3 +1,20 @@
+create or replace view core.delivery_reasons as
+select
+    r.reason,
+    r.urgency
+from (
+    values
+    ('alarm', 3), -- The address has had nothing about this alert.
+    ('news', 3), -- It lacks some bad news.
+    ('restart', 3), -- The escalation has begun again, because nobody is helping any more.
+    ('end', 4),
+    ('repeat', 5),
+    ('helper', 5), -- Somebody is helping, or a helper is asked for news.
+    ('drill', 6)
+) as r (reason, urgency);
+comment on view core.delivery_reasons is 'Why a delivery can be owed, and the urgency in core.backlog that follows.';
+grant select on core.delivery_reasons to saferoute_tasks;
+
 create or replace view core.backlog with (security_invoker = true) as
 select
     d.delivery_id as message_id,
@@ -13,14 +30,12 @@ select
     -- The text is made later. core.settle_slot corrects this estimate.
     case d.channel when 'sms' then 2 else 1 end as parts,
     case
-        when a.is_drill then 6
-        when d.kind in ('cancelled', 'resolved', 'lapsed', 'call_cancelled') then 4
-        when d.kind in ('acknowledged', 'reminder') or d.first_news > a.news then 5
-        when e.is_known or e.was_tried or a.state = 'acknowledged' then 3
-        else 1
+        when d.reason = 'alarm' and not (e.is_known or e.was_tried or a.state = 'acknowledged') then 1
+        else w.urgency
     end as urgency
 from core.sendable_deliveries as d
 inner join core.alerts as a on d.alert_id = a.alert_id
+inner join core.delivery_reasons as w on d.reason = w.reason
 left join core.alert_recipients as r on d.alert_id = r.alert_id and d.contact_id = r.contact_id
 cross join
     lateral (
@@ -61,8 +76,8 @@ where
     and not core.is_outdated_notice(m);
 comment on view core.backlog is 'Every message that is due and unclaimed, with its urgency.';
 comment on column core.backlog.urgency is
-'1: the first word about a walker of whom nobody knows yet. 2: a warning to a walker. 3: other first words and bad '
-'news. 4: the end of an alert. 5: a repeat, or news about a helper. 6: everything else.';
+'1: the first word about a walker of whom nobody knows yet. 2: a warning to a walker. 3: other first words, bad '
+'news and restarts. 4: the end of an alert. 5: a repeat, or news about a helper. 6: everything else.';
 comment on column core.backlog.turns is 'How many messages its alert has had on this channel.';
 grant select on core.backlog to saferoute_tasks;
 

@@ -110,7 +110,10 @@ select
     case
         when a.has_sos then 'in_sos' when a.is_open is not null or w.state is not null then 'out' else 'idle'
     end as kind,
-    case when w.state <> 'ended' or w.state is null and a.is_open then 'open' else 'closed' end as state,
+    case
+        when w.state <> 'ended' or a.is_open and (w.state is null or w.reason = 'alert_closed') then 'open'
+        else 'closed'
+    end as state,
     u.user_id,
     case when w.state <> 'planned' then w.journey_id end,
     null as alert_id,
@@ -135,8 +138,12 @@ cross join
     ) as a
 cross join lateral (
     select
-        case when coalesce(r.ended_at > now() - interval '1 hour', true) then r.journey_id end as journey_id,
+        case
+            when coalesce(r.ended_at > now() - interval '1 hour', true) or r.reason = 'alert_closed' and a.is_open
+                then r.journey_id
+        end as journey_id,
         r.state,
+        r.reason,
         r.created_at,
         case when r.state <> 'planned' then r.starts_at end as starts_at
     from core.watches as r
@@ -145,6 +152,7 @@ cross join lateral (
     select
         null as journey_id,
         null as state,
+        null as reason,
         null as created_at,
         null as starts_at
 ) as w;

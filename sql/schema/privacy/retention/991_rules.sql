@@ -12,8 +12,10 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ('alert_charges', '{core.alert_charges}', 'The cost and country of each message about an alert', '31 days', 'after it was sent', 'charged_at < $1'),
 ('alert_links', '{core.alert_links}', 'Links that contacts were sent about an alert', '30 days', 'after they were sent', 'made_at < $1'),
 (
-    'alert_positions', '{core.alert_positions}', 'Positions sent during an alert', null, 'until the alert ends',
-    'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at is not null)'
+    'alert_positions', '{core.alert_positions}', 'Positions sent during an alert', null,
+    'until the alert ends, and for another hour if a contact has closed it',
+    'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at is not null
+        and (a.ended_by_role is distinct from ''contact'' or a.ended_at < now() - interval ''1 hour''))'
 ),
 ('analyses', '{core.route_analyses}', 'Routes that a person had analysed', '1 day', 'after the request', 'asked_at < $1'),
 ('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < now()'),

@@ -43,7 +43,8 @@ select set_eq(
 );
 select set_eq(
     $$select name from sources where source ~ 'core\.alert_code_digest'$$,
-    '{core.try_code,core.set_alert_settings}'::text[], 'one function checks the cancel code, and one sets it'
+    '{core.try_code,core.set_alert_settings,ops.may_be_code}'::text[],
+    'one function checks the cancel code, one sets it, and one hides it in texts'
 );
 select set_eq(
     $$select p.proname || '.' || a from pg_proc as p, unnest(p.proargnames) as a

@@ -1,5 +1,5 @@
 -- The backlog of a limited sender stays in the database, and its most urgent message leaves first.
-select plan(15);
+select plan(16);
 insert into core.contacts (contact_id, user_id, name, from_name, channel, address, language, priority, state)
 select
     tests.id(10 * w + n),
@@ -93,6 +93,9 @@ select pg_temp.queue('94', 'sign_up');
 select is(pg_temp.next(), '', 'a code cannot use the share of the daily cap that is kept for alerts');
 select pg_temp.sos(5);
 select is(pg_temp.next(), '51 alert_sos, 52 alert_sos', 'the cap never holds back a first message');
+select tests.reply('+442079460151', 'OK');
+select tests.reply('+442079460151', 'I can''t');
+select is(pg_temp.next(), '51 helper_left, 52 helper_left', 'nor the news that the helper has withdrawn');
 update core.sender_usage set hour_at = hour_at - interval '26 hours';
 select is(pg_temp.next(), '94 sign_up', 'the cap counts only the last day');
 

@@ -4,7 +4,7 @@ select plan(8);
 select is_empty(
     $$select t from unnest(array[
         'OK', 'ok.', 'O.K.', '1', 'k', 'Y', 'Okay!!', 'OK, on my way', 'Ok 👍', '👍🏽', 'Yes I''m coming', 'Yes, I’m coming',
-        'omw', 'On my way!', 'Oh no, on my way', 'OK no problem', 'OK, on my way to Robin', 'ok robin gray', 'I''ll help', E'ok\nSent from my phone',
+        'omw', 'On my way!', 'OK no problem', 'OK, on my way to Robin', 'ok robin gray', 'I''ll help', E'ok\nSent from my phone',
         'Sí, voy para allá', 'SÍ', 'Vale, ya voy', '¡Estoy en camino!', 'Oui j’arrive', 'D''accord', 'J''arrive tout de suite',
         'Ja, bin unterwegs', 'Ich komme', 'Alles klar', 'Sim, estou indo', 'Já vou', 'Estou a caminho', 'Tá bom',
         'हाँ', 'हां, मैं आ रहा हूँ।', 'ठीक है', 'मैं आ रही हूँ', 'haan aa raha hu', 'ＯＫ'

@@ -40,7 +40,10 @@ select pg_temp.writes('core.check_in($1, $2, tests.at(22))');
 select pg_temp.writes($$core.set_walk_note($1, $2, 'A red taxi', tests.at(22))$$);
 select pg_temp.writes('core.continue_walk($1, $2, $2, tests.at(22))');
 select pg_temp.writes('core.set_ride($1, $2, tests.at(30), tests.at(23))');
-select pg_temp.writes($$core.pass_on_text($1, $2, 'He follows me', tests.at(24))$$);
+select pg_temp.writes($$core.pass_on_text(
+    json_populate_record(null::core.questions, json_build_object('user_id', $1, 'journey_id', $2)),
+    'unclear', 'He follows me', tests.at(24)
+)$$);
 select pg_temp.writes($$core.share_journey($1, $2, '1 hour', 'exact')$$, 0);
 select pg_temp.writes($$core.add_geofence($1, $2, $2, 'risk', null, null, null, null, null, 0.5)$$, 0);
 select pg_temp.writes('core.remove_geofence($1, $2, $2)');

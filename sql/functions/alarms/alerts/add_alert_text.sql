@@ -1,0 +1,38 @@
+create or replace function core.add_alert_text(
+    p_alert core.alerts, p_contact_id uuid, p_text text, p_is_news boolean, p_at timestamptz
+) returns boolean
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_event constant text := case when p_contact_id is null then 'replied' else 'contact_wrote' end;
+    v_most constant integer := case when p_contact_id is null then 100 else 30 end;
+    -- The key "message" is kept for the walker's own words.
+    v_key constant text := case when p_contact_id is null then 'message' else 'text' end;
+    v_content constant jsonb
+        := jsonb_strip_nulls(jsonb_build_object(v_key, p_text, 'contact_id', p_contact_id, 'pressed_at', p_at));
+    v_earlier constant text[] := array(
+        select distinct e.content ->> v_key from core.alert_events as e
+        where e.alert_id = p_alert.alert_id and e.content ->> v_key is not null
+            and e.content ->> 'contact_id' is not distinct from p_contact_id::text
+    );
+begin
+    if p_text = any(v_earlier) then
+        return true; -- A phone may send the same automatic reply to each of our answers.
+    elsif p_text = '' or cardinality(v_earlier) >= v_most then
+        return false;
+    elsif p_is_news then
+        perform core.apply_alert_event(p_alert, 'wrote', 'walker', v_content);
+        perform core.enqueue_task('alarm', 'escalate', '[]');
+    else
+        perform core.append_alert_event(p_alert.alert_id, v_event, null, v_content);
+    end if;
+    return true;
+end
+$$;
+
+comment on function core.add_alert_text(core.alerts, uuid, text, boolean, timestamptz) is
+'Puts a text of a contact, or of the walker if p_contact_id is null, on the page of a locked alert. Returns whether '
+'it is there, because each author has a limit. With p_is_news, the walker''s text is bad news, of which the contacts '
+'are told.';
+grant execute on function core.add_alert_text(core.alerts, uuid, text, boolean, timestamptz) to saferoute_tasks;

@@ -1,0 +1,28 @@
+create or replace function ops.may_be_code(p_user_id uuid, p_digits text) returns boolean
+language plpgsql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_settings core.alert_settings;
+begin
+    update core.alert_settings as s set
+        compared_numbers = 1 + case s.compared_on when now()::date then s.compared_numbers else 0 end,
+        compared_on = now()::date
+    where s.user_id = p_user_id and s.code_salt is not null
+        and (s.compared_on = now()::date and s.compared_numbers >= 8) is not true
+    returning s.* into v_settings;
+    if not found then
+        return exists (select from core.alert_settings as s where s.user_id = p_user_id and s.code_salt is not null);
+    end if;
+    return (core.alert_code_digest(v_settings.code_salt, p_digits) in (
+        v_settings.cancel_code_digest, v_settings.duress_code_digest,
+        v_settings.kept_cancel_digest, v_settings.kept_duress_digest
+    )) is true;
+end
+$$;
+
+comment on function ops.may_be_code(uuid, text) is
+'Returns whether a number in a text may be one of a locked walker''s codes. After eight numbers in a day, every '
+'number may be, so that nobody can find a code by watching what is hidden. It is SECURITY DEFINER because replies run '
+'as a role that may not check codes.';
+grant execute on function ops.may_be_code(uuid, text) to saferoute_tasks;

@@ -1,0 +1,43 @@
+create or replace function core.own_words(p_text text) returns text
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_quote text[];
+    v_start integer;
+    v_notice_at integer;
+begin
+    p_text := left(p_text, 2000);
+    -- A phone sends a reaction as an SMS that quotes our text, or the start of it.
+    for v_quote in
+        select regexp_matches(p_text, '(["“„«‘][\s\u00a0\u202f]*([^"“”»]{12,})(?:["“”»’]|…$))', 'g')
+    loop
+        if exists (select from core.emergency_phrases as e where strpos(v_quote[2], e.phrase) > 0) or exists (
+            select from core.message_templates as t
+            where t.channel = 'sms'
+                and left(v_quote[2], 12) in (left(t.body, 12), left(split_part(t.body, ': ', 2), 12))
+        ) then
+            p_text := replace(p_text, v_quote[1], '“…”');
+        end if;
+    end loop;
+
+    -- A pasted text runs from its first words to the end of its notice.
+    loop
+        select min(nullif(strpos(p_text, e.phrase), 0)) into v_notice_at from core.emergency_phrases as e;
+        select min(nullif(strpos(left(p_text, v_notice_at), left(t.body, 11)), 0)) into v_start
+        from core.message_templates as t
+        where t.channel = 'sms' and v_notice_at is not null;
+        exit when v_start is null;
+        p_text := left(p_text, v_start - 1) || regexp_replace(substr(p_text, v_notice_at), '^[^.\u0964\n]*.?', '…');
+    end loop;
+
+    return btrim(regexp_replace(
+        p_text, '(https?://\S*)?(#[\w-]{20,}|(?<![\w-])[\w-]{43}(?![\w-]))', '…', 'g'
+    ), e' \t\r\n');
+end
+$$;
+
+comment on function core.own_words(text) is
+'Returns a reply without our own text, whose words are not the sender''s, and without private links. “…” stands in '
+'the place of a quotation.';
+grant execute on function core.own_words(text) to saferoute_tasks;

@@ -1,0 +1,129 @@
+"""What people write during an alert is on the contacts' page, without secrets or our own words."""
+
+import pytest
+
+from tests.evenings.family import Family, read_by
+from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
+
+
+def words(family, field="messages", **which):
+    return [each["text"] for each in family.page(family.bea, **which)[field]]
+
+
+def test_an_apology_ends_nothing_and_the_others_can_read_it(family):
+    family.oversleep()
+    assert "can read" in family.text(family.mum, "Sorry, asleep. She called")
+    page = family.page(family.bea)
+    [message] = page["contact_messages"]
+    assert (message["name"], message["text"]) == ("Mum", "Sorry, asleep. She called")
+    assert (page["ended_at"], page["messages"]) == (None, [])
+    [own] = family.page(family.mum)["contact_messages"]
+    assert (own["name"], own["is_yours"]) == (None, True), "she never reads what Ana calls her"
+
+
+@pytest.mark.parametrize("text", ["Sorry, I'm fine", "False alarm"])
+def test_her_good_words_are_shown_and_are_no_bad_news(family, text):
+    family.oversleep()
+    assert "can read" in family.text(family.ana, text)
+    assert not read_by("Mum", family.wait(2))
+    assert words(family) == [text]
+
+
+def test_texts_are_limited_and_our_answer_stays_true(family):
+    family.oversleep()
+    for person, field, most in (
+        (family.mum, "contact_messages", 30),
+        (family.ana, "messages", 100),
+    ):
+        answers = [family.text(person, f"{n} {'z' * 1100}") for n in range(most + 1)]
+        assert ["can read" in each for each in answers] == [True] * most + [False]
+        assert [len(each) for each in words(family, field)] == [1000] * most
+    assert "can read" in family.text(family.bea, "I have her keys")
+
+
+def test_a_contacts_words_are_kept_from_her_phone_and_erased_with_the_alert(family):
+    family.sos()
+    family.text(family.mum, "I've called the police")
+    count = "select count(*) from core.{} where content::text ~ 'police'".format
+    assert family.server.run(count("alert_events")) == (1,)
+    assert family.server.run(count("shown_alert_events")) == (0,)
+    family.page(family.mum, "resolve_by_link")
+    family.server.run("select core.expire_alerts(array_agg(a), 'infinity') from core.alerts as a")
+    assert family.server.run(count("alert_events")) == (0,)
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        (f"my code is {CANCEL_CODE} just stop it", "my code is **** just stop it"),
+        (f"SOS {DURESS_CODE} at 1600 Main St", "SOS **** at 1600 Main St"),
+        (f"its {' '.join(CANCEL_CODE)}", "its ****"),
+        ("HOME 1357", "HOME ****"),
+        ("ring the bar on 020 7946 0999", "ring the bar on 020 7946 0999"),
+    ],
+)
+def test_her_codes_are_removed_and_other_numbers_stay(server, text, shown):
+    family = Family(server, code=True)
+    family.oversleep()
+    family.text(family.ana, text)
+    assert words(family) == [shown]
+
+
+def test_nobody_can_find_her_code_by_watching_what_is_removed(server):
+    family = Family(server, code=True)
+    family.oversleep()
+    family.text(family.mum, f"her code is {CANCEL_CODE}")
+    family.text(family.mum, ", ".join(map(str, range(5000, 5020))))
+    first, guesses = words(family, "contact_messages")
+    assert first == "her code is ****"
+    assert guesses.count("****") >= 10
+
+
+@pytest.mark.parametrize(
+    "form", ["Liked “{}”", "{}\nwhat is this", "👍 to \u2018{}\u2019", 'Loved "{:.60}…"']
+)
+def test_our_own_words_and_links_are_neither_obeyed_nor_shown(family, form):
+    ours = [family.oversleep(10.5)[-1].text, family.text(family.ana, "hm")]
+    for text in ours:
+        family.text(family.ana, form.format(text))
+    assert not read_by("Mum", family.wait(1))
+    alarm = read_by("Mum", family.wait(3))
+    family.text(family.mum, form.format(alarm))
+    family.text(family.mum, f"look {alarm.splitlines()[2]}")
+    shown = words(family) + words(family, "contact_messages")
+    assert len(shown) == 4
+    assert max(map(len, shown)) < 20, shown
+    assert family.page(family.bea)["state"] == "active"
+
+
+def test_a_cry_beside_our_quoted_words_is_heard(family):
+    family.text(family.ana, f"“{family.oversleep(10.5)[-1].text}” no, help")
+    assert "is asking for help" in read_by("Mum", family.wait(1))
+
+
+@pytest.mark.parametrize(
+    "form", ["Liked “{}”", "„{}“ gefällt mir", "A aimé « {:.30}… »", "👍 “{}”"]
+)
+def test_a_reaction_at_her_door_wakes_nobody(family, form):
+    family.ana.sets_out(minutes=10)
+    family.ana.ahead, family.ana.last_fix_at = [-30 + 0j], -30 + 0j
+    asked = next(m for _ in range(40) for m in family.wait(0.5) if m.template == "are_you_home")
+    family.text(family.ana, form.format(asked.text))
+    assert "has not arrived" not in read_by("Mum", family.wait(30))
+
+
+def test_words_that_fit_two_alarms_are_shown_only_once_they_have_a_name(family):
+    family.bea.invite(family.mum, has_accepted=True)
+    family.bea.presses_sos()
+    family.oversleep()
+    assert "SAFE and the name" in family.text(family.mum, "she just rang me")
+    assert "can read" in family.text(family.mum, "Ana just rang me")
+    assert words(family, "contact_messages") == ["Ana just rang me"]
+    assert family.page(family.mum, about="Bea")["contact_messages"] == []
+    assert "alarm is closed" in family.text(family.mum, "SAFE Ana")
+
+
+def test_her_words_during_a_silent_alarm_are_shown_and_not_answered(family):
+    family.sos(silent=True)
+    assert family.text(family.ana, "I'm fine") == ""
+    assert words(family)[-1] == "I'm fine"
