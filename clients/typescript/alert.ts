@@ -35,8 +35,8 @@ export class Alert extends Tracked<Status> {
 
   /** @internal */
   async press(sos: Sos): Promise<void> {
-    const given = { ...sos, raised_at: sos.raised_at ?? this.api.time(), alert_id: newId() };
-    const sending = this.api.outbox.sendSos(given, { subject: this.saved.subject });
+    const given = { ...sos, alert_id: newId() };
+    const sending = this.enqueue("raise_sos", given);
     const updating = this.update(() => {
       this.saved.error = null;
       if (this.status?.ended_at) this.saved.status = null;
@@ -84,7 +84,7 @@ export class Alert extends Tracked<Status> {
   }
 
   protected async isCurrent(): Promise<boolean> {
-    return this.saved.subject === ownAlert(await this.api.auth.owner());
+    return this.saved.subject === ownAlert(await this.api.auth.knownOwner());
   }
 
   /** The presses of SOS that the server has not confirmed. */
@@ -114,7 +114,9 @@ export class Alert extends Tracked<Status> {
   #answer(name: "cancel_sos" | "resolve_alert" | "acknowledge_alert", code?: string): Promise<void> {
     // News that arrive between the tap and the queue are not covered.
     const [alert_id, news] = [this.id, this.#news];
-    const more = { ...(code && { code }), ...(name !== "acknowledge_alert" && { said_at: this.api.time() }) };
+    // Her tap follows the alert that she sees, even if this clock is a second slow.
+    const said_at = new Date(Math.max(this.api.now(), Date.parse(this.status?.received_at ?? "") + 1 || 0)).toISOString();
+    const more = { ...(code && { code }), ...(name !== "acknowledge_alert" && { said_at }) };
     return this.queue(name, () => ({ alert_id, news: Math.min(news, this.#news), ...more }));
   }
 }

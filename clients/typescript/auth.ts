@@ -1,50 +1,50 @@
 /** Sign a person in and out, and renew their tokens. */
 import { SafeRouteError } from "./errors.js";
+import { FIRST_READ_MS, storageError } from "./guard.js";
 import { type Http, retrying } from "./http.js";
-import { type Storage, sharedMutex } from "./storage.js";
-import { type Mutex, sleep } from "./timing.js";
+import { Provider, subjectOf, type Token } from "./provider.js";
+import { locked, type Storage } from "./storage.js";
+import { notify, sleep } from "./timing.js";
 import type { Form, Schemas } from "./types.js";
+import type { Session, Values } from "./values.js";
 
 /** A token is renewed this long before it expires. */
 const SPARE_MS = 60000;
-/** A token function that takes longer is asking the network, so an SOS uses its last result. */
-const CACHED_TOKEN_MS = 50;
+/** An SOS may need a renewal, so that waits only briefly for another tab's. The server lets both send the same refresh token. */
+const LOCK_MS = 2000;
+const ENDED = /^(SR041|SR230)$/;
+/** A new token may help after these errors. A wrong password has status 401 too, and would be counted twice. */
+const REFUSED = /^(PGRST30.|SR041|SR230)$/;
 
-export type Token = string | (() => string | Promise<string>);
-
-interface Session {
-  access: string;
-  refresh: string;
-  /** When the access token must be renewed, by the phone's clock. */
-  ends: number;
-  person: string;
-}
-
-/** Return the subject of a JWT without verifying it, or null. */
-function subjectOf(token: string | null): string | null {
-  try {
-    return JSON.parse(atob((token?.split(".")[1] ?? "").replace(/-/g, "+").replace(/_/g, "/"))).sub ?? null;
-  } catch {
-    return null;
-  }
-}
+const hasCode = (error: unknown, codes: RegExp) => error instanceof SafeRouteError && codes.test(error.code);
 
 export class Auth {
   readonly #http: Http;
   readonly #storage: Storage;
-  readonly #given: Token | undefined;
+  readonly #values: Values;
+  readonly #provider: Provider | undefined;
   readonly #onSignIn: () => void;
-  readonly #exclusively: Mutex;
-  #lastGiven: string | undefined;
+  readonly #listeners: ((person: string | null) => unknown)[] = [];
+  /** The access token of the last session seen. It carries an SOS if the storage is erased. */
+  #lastAccess: string | undefined;
+  /** The token whose end was announced last. */
+  #announced: string | undefined;
   #renewal: Promise<string | null> | undefined;
 
   /** @internal */
-  constructor(http: Http, storage: Storage, given: Token | undefined, onSignIn: () => void) {
+  constructor(http: Http, storage: Storage, values: Values, given: Token | undefined, onSignIn: () => void) {
     this.#http = http;
     this.#storage = storage;
-    this.#given = given;
+    this.#values = values;
+    this.#provider = given === undefined ? undefined : new Provider(given, values);
     this.#onSignIn = onSignIn;
-    this.#exclusively = sharedMutex(storage, "session");
+    // Read the session now, because the storage may have failed by the time of an SOS.
+    this.knownOwner().catch(() => null);
+  }
+
+  /** Call `listener` with the person's id when her session has ended without `signOut`, so that she must sign in again. */
+  onEnded(listener: (person: string | null) => unknown): void {
+    this.#listeners.push(listener);
   }
 
   /** Have a code sent to a phone number or an e-mail address. */
@@ -64,19 +64,28 @@ export class Auth {
 
   /** Use the tokens that another call has returned, such as `/auth/undo`. Resolves to the person's id. */
   async begin(tokens: Schemas["Tokens"]): Promise<string> {
-    await this.#exclusively(() => this.#storage.remove("ended-session").then(() => this.#keep(tokens)));
+    if (!(await this.#keep(tokens))) {
+      // A full storage must not bring the last person back at the next start.
+      await Promise.all([this.#values.write("session", undefined), this.#keep(tokens)]);
+    }
+    await this.#values.write("ended-session", undefined);
     this.#onSignIn();
     return tokens.user_id;
   }
 
-  /** Forget the session, the walk and the alert. Queued calls wait until the same person signs in again. */
-  async signOut(): Promise<void> {
-    const session = await this.#session();
-    await Promise.all(["session", "ended-session", "current-walk", "current-alert"].map((key) => this.#storage.remove(key)));
+  /** Forget the session, the walk and the alert, and resolve to whether the storage has too. Queued calls wait for her next sign-in. */
+  async signOut(): Promise<boolean> {
+    this.#provider?.forget();
+    const session = await this.#values.peek<Session>("session");
+    // The empty token tells the other tabs that she has left, and that the storage was not merely erased.
+    const marking = this.#values.write("ended-session", "");
+    const keys = ["session", "current-walk", "current-alert"];
+    const [, isForgotten] = await Promise.all([marking, ...keys.map((key) => this.#values.write(key, undefined))]);
     if (session?.refresh) {
       // Without a network, the session expires by itself.
       await this.#http.send("/auth/sign-out", { refresh_token: session.refresh }).catch(() => null);
     }
+    return isForgotten;
   }
 
   /** Send any other request of `/auth`, once. `token` replaces the person's. */
@@ -87,83 +96,129 @@ export class Auth {
 
   /** Return the id of the person who is signed in, or null. */
   async userId(): Promise<string | null> {
-    return this.#given === undefined ? ((await this.#session())?.person ?? null) : this.owner();
+    return this.#provider ? this.owner() : ((await this.#session())?.person ?? null);
   }
 
   /** Return an access token that is good for a while and is not the `refused` one, or null if nobody is signed in. */
   async token(refused?: string): Promise<string | null> {
-    if (this.#given !== undefined) {
-      this.#lastGiven = typeof this.#given === "string" ? this.#given : await this.#given();
-      return this.#lastGiven;
-    }
+    if (this.#provider) return this.#provider.token();
     const session = await this.#session();
     if (!session) return null;
     const lasts = (spareMs: number) => session.access !== refused && Date.now() < session.ends + spareMs;
     if (lasts(0)) return session.access;
-    this.#renewal ??= this.#exclusively(() => this.#renew(session)).finally(() => {
+    this.#renewal ??= locked(this.#storage, "session", LOCK_MS, () => this.#renew(session)).finally(() => {
       this.#renewal = undefined;
     });
     return this.#renewal.catch((error) => (lasts(SPARE_MS) ? session.access : Promise.reject(error)));
   }
 
-  /** @internal Return whose calls are queued. She can still call for help after somebody else has ended her session. */
+  /** @internal Return who is present. She can still call for help after somebody else has ended her session. */
   async owner(): Promise<string | null> {
-    if (this.#given === undefined) return (await this.#session())?.person ?? subjectOf(await this.#lastToken());
-    // After a restart without a network, the app's token function may give nothing.
-    const known = (await this.#storage.read("token-owner").catch(() => null)) as string | undefined;
-    const asked = this.#lastToken().catch(() => null);
-    const token = await (known ? Promise.race([asked, sleep(2 * CACHED_TOKEN_MS)]) : asked);
-    if (!token) return known ?? null;
-    const person = subjectOf(token);
-    if (person && person !== known) this.#storage.write("token-owner", person).catch(() => null);
-    return person;
+    return this.#provider ? this.#provider.owner() : ((await this.#session())?.person ?? subjectOf(await this.#lastToken()));
   }
 
-  /** @internal Send with a token. If it is refused, perhaps because the phone's clock was changed, send again with a new one. */
-  async authorized<T>(send: (token: string | null) => Promise<T>, isSos = false): Promise<T> {
-    const token = await (isSos ? this.#lastToken() : this.token());
+  /** @internal Return the owner without asking a token function. */
+  knownOwner(): Promise<string | null> {
+    return this.#provider?.knownOwner() ?? this.owner();
+  }
+
+  /** @internal Return the person to whom a new call belongs. If only the storage knows her, that gets some time to recover. */
+  async requireOwner(): Promise<string> {
+    for (const until = Date.now() + FIRST_READ_MS; ; await sleep(250)) {
+      const person = await this.owner().catch((error) => (Date.now() < until ? undefined : Promise.reject(error)));
+      if (person === undefined) continue;
+      if (!person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
+      this.#provider?.confirm(person);
+      return person;
+    }
+  }
+
+  /** @internal Return whether this person's calls can be sent, as far as the client knows. */
+  async isSignedIn(person: string | null): Promise<boolean> {
+    return person === (await (this.#provider ? this.knownOwner() : this.userId()));
+  }
+
+  /** @internal Whether the server has ended the session of the newest token that the app has given. */
+  get isTokenEnded(): boolean {
+    return Boolean(this.#announced) && this.#announced === this.#provider?.last;
+  }
+
+  /**
+   * @internal Send with a token. If it is refused, perhaps because the phone's clock was changed, send again with a new one.
+   *
+   * Only a token of `caller.person` is sent. If that is not set, the first attempt sets it for the later ones.
+   */
+  async authorized<T>(send: (token: string | null) => Promise<T>, isSos = false, caller: { person?: string | null } = {}): Promise<T> {
+    if (isSos || !this.#provider) caller.person ??= await (isSos ? this.owner() : this.userId());
+    const sendAsCaller = async (token: string | null) => {
+      const person = subjectOf(token);
+      caller.person ??= person;
+      if (person && person !== caller.person) throw new SafeRouteError(401, "", "Somebody else has signed in since this call was made.");
+      return send(token);
+    };
+    let token = (isSos && (await this.#lastToken())) || (await this.token());
     try {
-      return await send(token);
+      return await sendAsCaller(token).catch(async (error) => {
+        const renewed = token && hasCode(error, REFUSED) && (await this.token(token));
+        if (!renewed || renewed === token) throw error;
+        token = renewed;
+        return sendAsCaller(token);
+      });
     } catch (error) {
-      // A wrong password has status 401 too, and would be counted twice.
-      if (!(token && error instanceof SafeRouteError && /^(PGRST30.|SR041|SR230)$/.test(error.code))) throw error;
-      const renewed = await this.token(token);
-      if (!renewed || renewed === token) throw error;
-      return send(renewed);
+      if (token && hasCode(error, ENDED)) await this.#end(token);
+      throw error;
     }
   }
 
   /** Return the newest token without waiting for a renewal. The server accepts an expired one for an SOS. */
   async #lastToken(): Promise<string | null> {
-    if (this.#given === undefined) {
-      return (await this.#session())?.access ?? ((await this.#storage.read("ended-session")) as string | undefined) ?? null;
-    }
-    const last = this.#lastGiven;
-    return last ? Promise.race([this.token().catch(() => last), sleep(CACHED_TOKEN_MS).then(() => last)]) : this.token();
+    if (this.#provider) return this.#provider.last;
+    return ((await this.#session())?.access ?? (await this.#values.peek<string>("ended-session")) ?? this.#lastAccess) || null;
   }
 
   async #renew({ refresh, access }: Session): Promise<string | null> {
+    if (refresh === "") throw storageError();
     // Another tab may have renewed the session, or she may have signed out.
     const isCurrent = async () => (await this.#session())?.access === access;
     try {
       const tokens = (await isCurrent()) && (await this.#http.send<Schemas["Tokens"]>("/auth/refresh", { refresh_token: refresh }));
       if (tokens && (await isCurrent())) await this.#keep(tokens);
     } catch (error) {
-      if (!(error instanceof SafeRouteError && error.code === "SR041")) throw error;
-      if (await isCurrent()) {
-        await this.#storage.write("ended-session", access);
-        await this.#storage.remove("session");
-      }
+      if (!hasCode(error, ENDED)) throw error;
+      await this.#end(access);
     }
     return (await this.#session())?.access ?? null;
   }
 
-  #session(): Promise<Session | undefined> {
-    return this.#storage.read("session") as Promise<Session | undefined>;
+  async #end(access: string): Promise<void> {
+    if (!this.#provider) {
+      if ((await this.#session())?.access !== access) return;
+      await Promise.all([this.#values.write("ended-session", access), this.#values.write("session", undefined)]);
+    }
+    this.#announce(access);
   }
 
-  #keep({ access_token, refresh_token, expires_in, user_id }: Schemas["Tokens"]): Promise<unknown> {
+  #announce(access: string): void {
+    if (access === this.#announced) return;
+    this.#announced = access;
+    for (const listener of this.#listeners) notify(() => listener(subjectOf(access)));
+  }
+
+  async #session(): Promise<Session | undefined> {
+    const session = await this.#values.read<Session>("session");
+    if (session) {
+      this.#lastAccess = session.access;
+    } else if (this.#lastAccess) {
+      // Another tab has signed out or met the end of the session, or the storage was erased.
+      if ((await this.#values.peek("ended-session")) === "") this.#lastAccess = undefined;
+      if (this.#lastAccess) this.#announce(this.#lastAccess);
+    }
+    return session;
+  }
+
+  #keep({ access_token, refresh_token, expires_in, user_id }: Schemas["Tokens"]): Promise<boolean> {
+    this.#lastAccess = access_token;
     const ends = Date.now() + expires_in * 1000 - SPARE_MS;
-    return this.#storage.write("session", { access: access_token, refresh: refresh_token, ends, person: user_id });
+    return this.#values.write("session", { access: access_token, refresh: refresh_token, ends, person: user_id });
   }
 }

@@ -34,7 +34,14 @@ export class Calls {
     this.#auth = auth;
   }
 
-  async call<T>(name: string, given: Given, { idempotencyKey, signal, retries, token }: CallOptions = {}): Promise<T> {
+  /** Call a function in the name of `person`, or else of whoever is present now. */
+  async call<T>(
+    name: string,
+    given: Given,
+    { idempotencyKey, signal, retries, token }: CallOptions = {},
+    person: string | null = null,
+  ): Promise<T> {
+    const caller = { person };
     const isSos = name === "raise_sos";
     const presses = isSos ? ++this.#presses : this.#presses;
     // If no attempt has arrived yet, the key cannot keep an all-clear from ending a newer SOS.
@@ -44,7 +51,7 @@ export class Calls {
         if (!isWanted()) throw new SafeRouteError(409, "", "The all-clear was dropped, because an SOS has followed it.");
         return this.#http.send<T>(`/rpc/${encodeURIComponent(name)}`, given, { token, key, signal });
       };
-      return token === undefined ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name)) : send(token);
+      return token === undefined ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name), caller) : send(token);
     };
     const key = idempotencyKey ?? keyFor(name, given);
     try {

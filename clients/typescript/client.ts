@@ -1,15 +1,17 @@
 /** The client's entry point, which connects its parts. */
 import { Alert, ownAlert, type Sos } from "./alert.js";
-import { Auth, type Token } from "./auth.js";
+import { Auth } from "./auth.js";
 import { browserStorage } from "./browser.js";
 import { type CallOptions, Calls } from "./calls.js";
 import { Http, type HttpOptions } from "./http.js";
 import { newId } from "./ids.js";
 import { follow, type LiveOptions, type Message } from "./live.js";
 import { Outbox } from "./outbox.js";
+import type { Token } from "./provider.js";
 import { memoryStorage, type QueuedCall, type Storage } from "./storage.js";
 import type { Saved } from "./tracked.js";
 import type { Answer, Arguments, Given, Name, Schemas } from "./types.js";
+import { Values } from "./values.js";
 import { type Checks, type Trip, Walk } from "./walk.js";
 
 export interface Options extends HttpOptions {
@@ -22,7 +24,14 @@ export interface Options extends HttpOptions {
 /** A position that is older than this is not passed off as that of an SOS. */
 const FRESH_MS = 30000;
 
-const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** Some builds of Hermes have no `Intl`. */
+function timeZone(): string | null {
+  try {
+    return Intl.DateTimeFormat().resolvedOptions().timeZone;
+  } catch {
+    return null;
+  }
+}
 
 /** Calls functions of the API. Reads see the writes that were made through the same client. */
 export class SafeRoute {
@@ -30,23 +39,29 @@ export class SafeRoute {
   readonly outbox: Outbox;
   readonly #http: Http;
   readonly #calls: Calls;
-  readonly #storage: Storage;
+  readonly #values: Values;
   readonly #subjects = new Map<string, Walk | Alert>();
   readonly #closing = new AbortController();
 
   constructor(url: string, options: Options = {}) {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === undefined;
-    this.#storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
-    this.#http.keepClockIn(this.#storage);
+    const storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
+    this.#values = new Values(storage);
+    this.#http.keepClockIn(this.#values);
     const wake = () => this.outbox.wake();
-    this.auth = new Auth(this.#http, this.#storage, options.token, wake);
+    this.auth = new Auth(this.#http, storage, this.#values, options.token, wake);
     this.#calls = new Calls(this.#http, this.auth);
-    this.outbox = new Outbox(this.#storage, this.auth, this.#calls);
-    this.outbox.onOutcome((outcome) => outcome.isFinal && this.#subjectOf(outcome.call)?.settle(outcome));
-    this.outbox.onDropped = (call) => this.#subjectOf(call)?.update();
+    this.outbox = new Outbox({
+      storage,
+      values: this.#values,
+      auth: this.auth,
+      calls: this.#calls,
+      isShared: hasDatabase || options.storage !== undefined,
+      time: () => this.time(),
+      subjectOf: (call) => this.#subjectOf(call),
+    });
     globalThis.addEventListener?.("online", wake, { signal: this.#closing.signal });
-    setTimeout(wake);
   }
 
   /** Call a function now, as `call("safe_routes", {...})`. Throws SafeRouteError. */
@@ -56,30 +71,47 @@ export class SafeRoute {
 
   /** Start a walk and its watch. Resolves as soon as both calls are stored. */
   async startWalk(trip: Trip, checks: Checks = {}): Promise<Walk> {
-    const saved = { subject: newId(), person: await this.auth.owner() };
-    if (saved.person) await this.#storage.write("current-walk", saved);
+    const saved = { subject: newId(), person: await this.auth.requireOwner() };
+    await this.#values.write("current-walk", saved);
     const walk = this.#walk(saved);
     await walk.start({ time_zone: timeZone(), ...trip }, checks);
     return walk;
   }
 
+  /** Take over a watched walk from another device, which should then stop sending. This needs a network. */
+  async continueWalk(journey_id: string): Promise<Walk> {
+    const person = await this.auth.requireOwner();
+    const device_id = (await this.#values.peek<string>("device")) ?? newId();
+    await this.#values.write("device", device_id);
+    const status = await this.#calls.call<Schemas["Watch"]>("continue_walk", { journey_id, device_id }, {}, person);
+    const saved = { subject: journey_id, person, status };
+    await this.#values.write("current-walk", saved);
+    const walk = this.#walk(saved);
+    await walk.update();
+    return walk;
+  }
+
   /** Call for help. Resolves as soon as the SOS is stored and on its way. */
   async sos(given: Sos = {}): Promise<Alert> {
-    const alert = this.#ownAlert(await this.auth.owner());
+    const pressedAt = Date.now();
+    const person = await this.auth.requireOwner();
+    const raised_at = this.time((pressedAt - Date.now()) / 1000);
+    const alert = this.#ownAlert(person);
     // A handler may pass its click event, which cannot be written as JSON.
     const usable = Object.entries<unknown>(given ?? {}).filter(
       ([, value]) => value instanceof Date || /^(string|number|boolean)$/.test(typeof value),
     );
     const sos = Object.fromEntries(usable);
-    await alert.press({ time_zone: timeZone(), ...(sos.lon === undefined && (await this.#waitingPosition())), ...sos });
+    await alert.press({ raised_at, time_zone: timeZone(), ...(sos.lon === undefined && this.#waitingPosition(person)), ...sos });
     return alert;
   }
 
   /** Return the walk that was last started here, unless it is known to have ended. */
   async currentWalk(): Promise<Walk | null> {
-    const saved = (await this.#storage.read("current-walk")) as Saved<Schemas["Watch"]> | undefined;
+    const saved = await this.#values.read<Saved<Schemas["Watch"]>>("current-walk");
     if (!saved || saved.person !== (await this.auth.owner())) return null;
     const walk = this.#walk(saved);
+    await this.outbox.queue.load();
     await walk.update();
     return walk.state === "ended" ? null : walk;
   }
@@ -87,6 +119,7 @@ export class SafeRoute {
   /** Return the alert that was last raised here, unless it is known to have ended. */
   async currentAlert(): Promise<Alert | null> {
     const alert = this.#ownAlert(await this.auth.owner());
+    await this.outbox.queue.load();
     await alert.update();
     return alert.id && (alert.state === "waiting" || !alert.status?.ended_at) ? alert : null;
   }
@@ -95,7 +128,7 @@ export class SafeRoute {
   async alert(alert_id: string): Promise<Alert> {
     const status = await this.call("alert_status", { alert_id });
     const saved = { subject: newId(), person: await this.auth.owner(), status };
-    return this.#known(saved.subject, () => new Alert(this, this.#storage, "current-alert", saved));
+    return this.#known(saved.subject, () => new Alert(this, this.#values, "current-alert", saved));
   }
 
   /** Yield the live messages of `journey:<id>`, or by default the person's own alerts and warnings. */
@@ -120,8 +153,8 @@ export class SafeRoute {
   }
 
   /** Return her present position if it is still in the queue, where an SOS would overtake it. */
-  async #waitingPosition(): Promise<Sos> {
-    const waiting = await this.outbox.waiting().catch(() => []);
+  #waitingPosition(person: string): Sos {
+    const waiting = this.outbox.queue.all(person);
     const last = waiting.flatMap(({ given }) => (given.points ?? []) as Schemas["Point"][]).at(-1);
     const isFresh = last && this.now() - Date.parse(last.recorded_at) < FRESH_MS;
     return isFresh ? { lon: last.lon, lat: last.lat, accuracy_m: last.accuracy_m ?? null } : {};
@@ -133,12 +166,12 @@ export class SafeRoute {
   }
 
   #walk(saved: Saved<Schemas["Watch"]>): Walk {
-    return this.#known(saved.subject, () => new Walk(this, this.#storage, "current-walk", saved));
+    return this.#known(saved.subject, () => new Walk(this, this.#values, "current-walk", saved));
   }
 
   #ownAlert(person: string | null): Alert {
     const subject = ownAlert(person);
-    return this.#known(subject, () => new Alert(this, this.#storage, "current-alert", { subject, person }));
+    return this.#known(subject, () => new Alert(this, this.#values, "current-alert", { subject, person }));
   }
 
   /** Return the object that made a call, perhaps before a restart. */

@@ -1,7 +1,7 @@
 /** Requests with a timeout and retries, and what their responses tell: the server's time and the newest write. */
 import { SafeRouteError } from "./errors.js";
-import type { Storage } from "./storage.js";
-import { backoffMs, sleep } from "./timing.js";
+import { abortReason, backoffMs, sleep } from "./timing.js";
+import type { Values } from "./values.js";
 
 const RETRIES = 2;
 /** A longer Retry-After is left to the app, because somebody is waiting for the answer. */
@@ -56,7 +56,7 @@ export class Http {
   readonly #options: HttpOptions;
   #written = { token: "", until: 0 };
   #aheadMs = 0;
-  #storage: Storage | undefined;
+  #values: Values | undefined;
 
   constructor(url: string, options: HttpOptions) {
     this.url = url.replace(/\/+$/, "");
@@ -65,9 +65,9 @@ export class Http {
   }
 
   /** Load and store the clock's correction, which the first call after a restart needs. */
-  async keepClockIn(storage: Storage): Promise<void> {
-    this.#storage = storage;
-    this.#aheadMs = Number(await storage.read("clock-ahead-ms").catch(() => 0)) || 0;
+  async keepClockIn(values: Values): Promise<void> {
+    this.#values = values;
+    this.#aheadMs = Number(await values.read("clock-ahead-ms").catch(() => 0)) || 0;
   }
 
   /** Return the server's time in milliseconds. */
@@ -105,7 +105,7 @@ export class Http {
       this.#learn(response.headers, sentAt);
       return answer;
     } catch (cause) {
-      if (signal?.aborted) throw signal.reason ?? cause;
+      if (signal?.aborted) throw abortReason(signal);
       throw cause instanceof SafeRouteError ? cause : Object.assign(new SafeRouteError(0, "", "No connection"), { cause });
     } finally {
       clearTimeout(timer);
@@ -128,7 +128,7 @@ export class Http {
       date + aheadMs > sentAt - CLOCK_TOLERANCE_MS && date + aheadMs < Date.now() + CLOCK_TOLERANCE_MS;
     if (date && !isPlausible(this.#aheadMs)) {
       this.#aheadMs = isPlausible(0) ? 0 : Date.now() - date;
-      this.#storage?.write("clock-ahead-ms", this.#aheadMs).catch(() => null);
+      this.#values?.write("clock-ahead-ms", this.#aheadMs);
     }
   }
 }

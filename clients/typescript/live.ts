@@ -2,11 +2,13 @@
 import type { Auth } from "./auth.js";
 import { SafeRouteError } from "./errors.js";
 import { type Http, refusal } from "./http.js";
-import { backoffMs, sleep } from "./timing.js";
+import { backoffMs, sleep, within } from "./timing.js";
 import type { Schemas } from "./types.js";
 
 /** This allows for two missed keep-alives. The server sends one every 25 s. */
 const SILENCE_MS = 60000;
+/** If a stream has not opened after this long, the client checks whether its `fetch` can stream at all. */
+const OPENING_MS = 2000;
 const MESSAGES = ["alert", "watch", "contact", "position", "state", "snapshot"];
 /** The close code of a connection that the person's newer ones have displaced. Reconnecting would displace another. */
 const DISPLACED = 4409;
@@ -35,29 +37,48 @@ export interface LiveOptions {
   signal?: AbortSignal;
 }
 
+/** Return the reader of a response, or throw an error that ends the updates. */
+function readerOf({ body }: Response): ReadableStreamDefaultReader<Uint8Array> {
+  if (body?.getReader && typeof TextDecoder !== "undefined") return body.getReader();
+  const hint = 'In React Native, give the client the fetch of "expo/fetch", or poll with refresh().';
+  throw new SafeRouteError(400, "NO_STREAM", `Live updates need a fetch that can stream, and TextDecoder. ${hint}`, null, hint);
+}
+
+/** Open a stream. React Native's `fetch` would wait for its end for ever, so a request that the server refuses at once tests for that. */
+async function open(http: Http, query: URLSearchParams, request: RequestInit): Promise<Response> {
+  const opening = http.fetch(`${http.url}/live/events?${query}`, request);
+  const opened = await within(OPENING_MS, opening);
+  if (opened) return opened;
+  const probing = http.fetch(`${http.url}/live/events`, request).then(readerOf, () => null);
+  return Promise.race([opening, probing.then(() => opening)]);
+}
+
 /** Yield the messages of one connection. */
 async function* connection(http: Http, auth: Auth, query: URLSearchParams, signals: AbortSignal[]): AsyncGenerator<Message> {
   // The parser is loaded only now, so that an app without live updates does not carry it.
   const { createParser } = await import("eventsource-parser");
   const limit = new AbortController();
-  const abort = () => limit.abort();
+  const abort = () => {
+    clearTimeout(timer);
+    limit.abort();
+  };
   let timer = setTimeout(abort, SILENCE_MS);
   for (const signal of signals) signal.addEventListener("abort", abort);
   try {
     if (signals.some(({ aborted }) => aborted)) return;
     const response = await auth.authorized(async (token) => {
       const headers = token ? { Authorization: `Bearer ${token}` } : {};
-      const opened = await http.fetch(`${http.url}/live/events?${query}`, { headers, signal: limit.signal });
+      const opened = await open(http, query, { headers, signal: limit.signal });
       if (!opened.ok) throw await refusal(opened);
       return opened;
     });
     const texts: string[] = [];
     const parser = createParser({ onEvent: ({ data }) => texts.push(data) });
-    const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-    for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
+    const [reader, decoder] = [readerOf(response), new TextDecoder()];
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
       clearTimeout(timer);
       timer = setTimeout(abort, SILENCE_MS);
-      parser.feed(chunk.value);
+      parser.feed(decoder.decode(chunk.value, { stream: true }));
       for (const frame of texts.splice(0).map((text) => JSON.parse(text))) {
         if (MESSAGES.includes(frame.type)) yield frame;
         else if (frame.code === DISPLACED) throw new SafeRouteError(409, String(DISPLACED), frame.reason);
@@ -68,7 +89,6 @@ async function* connection(http: Http, auth: Auth, query: URLSearchParams, signa
   } catch (error) {
     if (error instanceof SafeRouteError && error.code && !error.isPassing) throw error;
   } finally {
-    clearTimeout(timer);
     for (const signal of signals) signal.removeEventListener("abort", abort);
     abort();
   }

@@ -1,20 +1,20 @@
-/** The queue of calls that must arrive, however late. Each stays in the storage until the API has answered it. */
+/** Send the calls that must arrive, however late. Each stays queued until the API has answered it. */
 import type { Auth } from "./auth.js";
 import { ALL_CLEARS, type Calls, EMERGENCY_CALLS, keyFor } from "./calls.js";
 import { SafeRouteError } from "./errors.js";
-import { type QueuedCall, type Storage, sharedMutex } from "./storage.js";
-import { coalesced, mutex } from "./timing.js";
+import { newId } from "./ids.js";
+import { type Batch, groupOf, isAllClear, isEndedBy, isPositions, isSos, LANES, type Lane, Order } from "./order.js";
+import { Queue } from "./queue.js";
+import { locked, type QueuedCall, type Storage } from "./storage.js";
+import { coalesced, mutex, notify, within } from "./timing.js";
 import type { Answer, Arguments, Given, Name } from "./types.js";
+import type { Values } from "./values.js";
 
 const RETRY_MS = 3000;
-/** How many queued positions are combined into one call. */
-const BATCHES: Record<string, number> = { record_points: 1000, record_alert_points: 100 };
-/** Each priority has its own lock, so that a request that hangs holds up nothing more urgent. */
-const LOCKS = ["outbox-sos", "outbox-all-clears", "outbox"];
-
-const isSos = ({ name }: QueuedCall) => name === "raise_sos";
-const priorityOf = (call: QueuedCall) => (isSos(call) ? 0 : ALL_CLEARS.includes(call.name) ? 1 : 2);
-const batchOf = ({ name, given }: QueuedCall) => `${name} ${given.journey_id}`;
+/** The queue waits this long for the app's listeners, which may in turn be waiting for the queue. */
+const LISTENER_MS = 1000;
+/** A lock that another client keeps for longer is ignored. Both may then send a call, which its key makes harmless. */
+const LOCK_MS = 5000;
 
 /** The result of one attempt. If `isFinal`, the call then leaves the queue. */
 export interface Outcome {
@@ -24,85 +24,78 @@ export interface Outcome {
   error?: unknown;
 }
 
+/** What the queue needs of its client. */
+interface Parts {
+  storage: Storage;
+  values: Values;
+  auth: Auth;
+  calls: Calls;
+  /** Whether another client may leave calls in the storage. */
+  isShared: boolean;
+  time(): string;
+  /** Return the walk or the alert that made a call. */
+  subjectOf(call: QueuedCall): { settle(outcome: Outcome): Promise<void>; update(): Promise<void> } | undefined;
+}
+
 /** Only the API itself can refuse a call for good. A proxy's error may pass, and after a 401 she may sign in again. */
 function isRefusal(call: QueuedCall, error: unknown): boolean {
   if (!(error instanceof SafeRouteError) || error.isPassing || error.status === 401) return false;
   return (isSos(call) ? /^SR\d+$/ : /^(PGRST\d+|[0-9A-Z]{5})$/).test(error.code);
 }
 
-/** Combine a call with the later positions of the same walk. Returns the combined call and its parts. */
-function batched(first: QueuedCall, waiting: QueuedCall[]): [QueuedCall, QueuedCall[]] {
-  const most = BATCHES[first.name];
-  if (!most) return [first, [first]];
-  const parts: QueuedCall[] = [];
-  let points: unknown[] = [];
-  for (const call of waiting.filter((other) => batchOf(other) === batchOf(first))) {
-    const more = points.concat(call.given.points);
-    if (parts.length && more.length > most) break;
-    points = more;
-    parts.push(call);
-  }
-  return [{ ...first, given: { ...first.given, points } }, parts];
-}
-
 export class Outbox {
-  readonly #storage: Storage;
-  readonly #auth: Auth;
-  readonly #calls: Calls;
-  readonly #drains: (() => Promise<boolean>)[];
-  readonly #editing = mutex();
-  readonly #listeners: ((outcome: Outcome) => unknown)[] = [];
-  /** Calls for help that the storage has not taken, perhaps because it is full. */
-  readonly #unstored = new Set<QueuedCall>();
-  /** Until when each function is over its rate limit. */
-  readonly #limitedUntil = new Map<string, number>();
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** @internal */
+  readonly queue: Queue;
   /** @internal Whether the queue has stopped sending by itself. */
   isClosed = false;
-  /** @internal Is called after a call has left the queue. */
-  onDropped: (call: QueuedCall) => unknown = () => null;
+  readonly #parts: Parts;
+  readonly #order = new Order();
+  readonly #drains = LANES.map((lane) => coalesced(mutex(), () => this.#drain(lane)));
+  readonly #listeners: ((outcome: Outcome) => unknown)[] = [];
+  /** The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
+  #firstAttempt: Promise<unknown> | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Sends what an earlier run has left, unless the app flushes first. */
+  readonly #start = setTimeout(() => this.wake());
+  #isOffline = false;
 
   /** @internal */
-  constructor(storage: Storage, auth: Auth, calls: Calls) {
-    this.#storage = storage;
-    this.#auth = auth;
-    this.#calls = calls;
-    this.#drains = LOCKS.map((name, priority) => coalesced(sharedMutex(storage, name), () => this.#drain(priority)));
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.queue = new Queue(parts.storage, (gone) => {
+      for (const subject of new Set(gone.map(parts.subjectOf))) notify(() => subject?.update());
+    });
   }
 
-  /** Call `listener` after every attempt. The queue awaits it before it drops the call. */
+  /** Call `listener` after every attempt. The queue awaits it for a second at most before it drops the call. */
   onOutcome(listener: (outcome: Outcome) => unknown): void {
     this.#listeners.push(listener);
   }
 
   /** Return the present person's queued calls, oldest first. */
   async waiting(): Promise<QueuedCall[]> {
-    const unstored = [...this.#unstored];
-    const stored = await this.#storage.all();
-    const isStored = ({ given }: QueuedCall) => stored.some((call) => isSos(call) && call.given.alert_id === given.alert_id);
-    const calls = [...stored, ...unstored.filter((call) => !isStored(call))];
-    const me = calls.length ? await this.#auth.owner() : null;
-    return calls.filter(({ person }) => me && person === me);
+    await this.queue.load();
+    return this.queue.size ? this.queue.all(await this.#parts.auth.knownOwner()).map((call) => ({ ...call })) : [];
   }
 
   /** Store a call, and send it in the background. The fields of `context` are stored with it, but not sent. */
   async add<N extends Name>(name: N, given: Arguments<N>, context: object = {}): Promise<void> {
-    await this.#editing(async () => this.#storage.put(await this.#newCall(name, given as Given, context)));
-    this.wake();
+    const timed = this.#timed(name, given as Given);
+    await this.enqueue({ ...context, name, given: timed, person: await this.#parts.auth.requireOwner() });
   }
 
   /** Try to send everything now. Resolves to whether nothing is left. */
   async flush(): Promise<boolean> {
-    let isDone = false;
-    try {
-      for (const drain of this.#drains) {
-        if (!(await drain())) return false;
-      }
-      isDone = true;
-      return true;
-    } finally {
-      if (!isDone) this.#retryLater();
-    }
+    const { auth, values } = this.#parts;
+    clearTimeout(this.#start);
+    this.#retryLater(this.queue.size > 0);
+    await this.queue.load();
+    const storing = Promise.all([this.queue.catchUp(), values.catchUp()]);
+    // The token function may by now give the token of somebody else whose calls are waiting.
+    if (this.queue.size > (await this.#own()).length) await within(RETRY_MS, auth.token()).catch(() => null);
+    const isDone = await this.#sendAll();
+    await storing;
+    return isDone;
   }
 
   /** Send an SOS at once, while it is being stored. `attempt` is the result of the first attempt, after which the queue takes over. */
@@ -110,50 +103,37 @@ export class Outbox {
     given: Arguments<"raise_sos"> & { alert_id: string },
     context: object = {},
   ): Promise<{ attempt: Promise<Answer<"raise_sos">> }> {
-    const call = await this.#newCall("raise_sos", given, context);
-    this.#unstored.add(call);
-    const storing = this.#editing(async () => {
-      call.id = await this.#storage.put(call);
-      this.#unstored.delete(call);
-      // This SOS may join the earlier alert, and an all-clear that arrived afterwards would end both.
-      const isOutdated = (other: QueuedCall) => ALL_CLEARS.includes(other.name) && (other.subject ?? call.subject) === call.subject;
-      const outdated = (await this.waiting()).filter(isOutdated);
-      for (const { name, given } of outdated.filter(({ given }) => given.code && given.alert_id)) {
-        // Her code may be the duress code, so it is still sent, in a call that knows no news and thus ends nothing.
-        await this.#storage.put(await this.#newCall(name, { ...given, news: 0 }, {}));
-      }
-      await this.#drop(outdated);
-    }).catch(() => null);
-    // If this attempt hangs, the queue sends a second one beside it.
-    const second = setTimeout(() => this.wake(), RETRY_MS);
-    const attempt = this.#send(call, [call]).then(({ answer, error, isFinal }) => {
-      clearTimeout(second);
-      if (isFinal) this.wake();
-      else this.#retryLater();
-      return error ? Promise.reject(error) : (answer as Answer<"raise_sos">);
-    });
-    attempt.catch(() => null);
-    await storing;
-    return { attempt };
+    const timed = this.#timed("raise_sos", given);
+    return this.#press({ ...context, name: "raise_sos", given: timed, person: await this.#parts.auth.requireOwner() });
   }
 
   /** Replace a queued SOS by its cancellation, because the server may have it. This bypasses a cancel code, so check that she has none. */
-  async withdrawSos(alert_id: string, said_at?: string): Promise<void> {
-    await this.#editing(async () => {
-      await this.#storage.put(await this.#newCall("cancel_sos", { alert_id, ...(said_at && { said_at }) }, {}));
-      await this.#drop((await this.waiting()).filter((call) => isSos(call) && call.given.alert_id === alert_id));
-    });
-    this.wake();
+  async withdrawSos(alert_id: string, said_at = this.#parts.time()): Promise<void> {
+    const person = await this.#parts.auth.requireOwner();
+    await this.queue.load();
+    const presses = this.queue.actions(person).filter((call) => isSos(call) && call.given.alert_id === alert_id);
+    await Promise.all([this.enqueue({ name: "cancel_sos", given: { alert_id, said_at }, person }), this.queue.remove(presses)]);
   }
 
   /** Change the arguments of the queued calls that match, for example to add a position to an SOS. */
-  amend(matches: (call: QueuedCall) => boolean, changes: Given): Promise<void> {
-    return this.#editing(async () => {
-      for (const call of (await this.waiting()).filter(matches)) {
-        call.given = { ...call.given, ...changes };
-        if (call.id !== undefined) await this.#storage.put(call);
-      }
-    });
+  async amend(matches: (call: QueuedCall) => boolean, changes: Given): Promise<void> {
+    await this.queue.load();
+    await Promise.all((await this.#own()).filter(matches).map((call) => this.#change(call, changes)));
+  }
+
+  /** @internal Queue a call whose person is known. */
+  async enqueue(made: QueuedCall): Promise<void> {
+    // The copy keeps the app's later changes of its arguments out of the queue.
+    const [given, key] = [JSON.parse(JSON.stringify(made.given)), keyFor(made.name, made.given)];
+    const call = { ...made, given, ...(key && { key }) };
+    if (isSos(call)) {
+      await this.#press(call);
+      return;
+    }
+    await this.queue.add(call);
+    // Without a network the queue grows long, and a round for each position would cost ever more.
+    if (this.#isOffline && isPositions(call)) this.#retryLater(true);
+    else this.#sendSoon();
   }
 
   /** @internal Flush in the background. */
@@ -167,61 +147,127 @@ export class Outbox {
     clearTimeout(this.#timer);
   }
 
-  #retryLater(): void {
-    if (this.isClosed) return;
+  /** Add the time of the tap to the calls that mean something else when they arrive late. */
+  #timed(name: string, given: Given = {}): Given {
+    const field = ALL_CLEARS.includes(name) ? "said_at" : { raise_sos: "raised_at", end_journey: "ended_at" }[name];
+    const id = name === "raise_sos" && { alert_id: given.alert_id ?? newId() };
+    return field ? { ...given, ...id, [field]: given[field] ?? this.#parts.time() } : given;
+  }
+
+  async #press(call: QueuedCall): Promise<{ attempt: Promise<Answer<"raise_sos">> }> {
+    const storing = [this.queue.add(call), this.#withdrawAllClears(call)];
+    const sending = this.#send({ call, parts: [call] });
+    this.#firstAttempt = within(RETRY_MS, sending);
+    this.#retryLater(true);
+    const attempt = sending.then(({ answer, error, isFinal }) => {
+      if (isFinal) this.#sendSoon();
+      return answer ? (answer as Answer<"raise_sos">) : Promise.reject(error);
+    });
+    attempt.catch(() => null);
+    await Promise.all(storing);
+    return { attempt };
+  }
+
+  /** An SOS may join the earlier alert, and an all-clear that arrived afterwards would end both. */
+  #withdrawAllClears({ person, subject }: QueuedCall): Promise<unknown> {
+    const outdated = this.queue.actions(person).filter((other) => isAllClear(other) && (other.subject ?? subject) === subject);
+    // Her code may be the duress code, so it is still sent, in a call that knows no news and thus ends nothing.
+    const codes = outdated.filter(({ given }) => given.code && (given.alert_id || given.said_at));
+    const kept = codes.map(({ name, given }) => ({ name, person, key: newId(), given: given.alert_id ? { ...given, news: 0 } : given }));
+    return Promise.all([...kept.map((call) => this.queue.add(call)), this.queue.remove(outdated)]);
+  }
+
+  #change(call: QueuedCall, changes: Given): Promise<unknown> {
+    call.given = { ...call.given, ...changes };
+    return this.queue.store(call);
+  }
+
+  async #own(): Promise<QueuedCall[]> {
+    return this.queue.size ? this.queue.all(await this.#parts.auth.knownOwner()) : [];
+  }
+
+  /** Flush again soon. An idle client only looks for what another has left, and does not keep Node.js running for that. */
+  #retryLater(hasWork: boolean): void {
+    if (this.isClosed || !(hasWork || this.#timer || this.#parts.isShared)) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
       this.wake();
     }, RETRY_MS);
+    this.#timer[hasWork ? "ref" : "unref"]?.();
   }
 
-  async #newCall(name: string, given: Given, context: object): Promise<QueuedCall> {
-    const person = await this.#auth.owner();
-    if (!person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
-    const key = keyFor(name, given);
-    return { ...context, name, given, person, ...(key && { key }) };
+  #sendSoon(): void {
+    this.#retryLater(true);
+    if (!this.isClosed) this.#sendAll().catch(() => null);
   }
 
-  /**
-   * Send the calls of one priority in order, and resolve to whether the next priority may follow, or after the last whether none is left.
-   *
-   * Positions that fail hold up no other call. An overloaded server refuses them first, and it would alert the contacts of a walker who is
-   * home if the end of her walk waited for them.
-   */
-  async #drain(priority: number): Promise<boolean> {
-    const postponed = new Set<string>();
-    for (;;) {
-      const all = await this.waiting();
-      // The token of an ended session still carries an SOS and its positions.
-      const waiting = all.length && !(await this.#auth.userId()) ? all.filter(({ name }) => EMERGENCY_CALLS.includes(name)) : all;
-      if (waiting.some((call) => priorityOf(call) < priority)) return false;
-      const first = waiting.find((call) => priorityOf(call) === priority && !postponed.has(batchOf(call)));
-      if (!first) return priority < LOCKS.length - 1 || !all.length;
-      const maySend = isSos(first) || Date.now() >= (this.#limitedUntil.get(first.name) ?? 0);
-      if (maySend && (await this.#send(...batched(first, waiting))).isFinal) continue;
-      if (!BATCHES[first.name]) return false;
-      postponed.add(batchOf(first));
+  async #sendAll(): Promise<boolean> {
+    if (!this.queue.isLoaded) await this.queue.load();
+    const running: Promise<boolean>[] = [];
+    for (const drain of this.#drains) {
+      running.unshift(drain());
+      // A request that hangs keeps its lane, but the next lane does not wait for its timeout.
+      if ((await within(RETRY_MS, running[0])) === false) break;
     }
+    await Promise.all(running);
+    const hasWork = (await this.#own()).length > 0;
+    this.#retryLater(hasWork);
+    return this.queue.isLoaded && !hasWork;
   }
 
-  async #send(call: QueuedCall, parts: QueuedCall[]): Promise<Outcome> {
-    const outcome: Outcome = await this.#calls.call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }).then(
-      (answer) => ({ call, answer, isFinal: true }),
-      (error) => ({ call, error, isFinal: isRefusal(call, error) }),
-    );
-    if (outcome.error instanceof SafeRouteError && outcome.error.status === 429) {
-      this.#limitedUntil.set(call.name, Date.now() + (outcome.error.retryAfter ?? 0) * 1000);
+  /** Try each call of a lane once, and resolve to whether the next lane may follow. */
+  async #drain(lane: Lane): Promise<boolean> {
+    const failed = new Set<unknown>();
+    const next = async () => this.#order.next(lane, await this.#sendable(lane), failed);
+    const run = async () => {
+      for (let batch = await next(); batch; batch = await next()) {
+        if (!(await this.#send(batch)).isFinal) failed.add(groupOf(batch.call));
+      }
+    };
+    if (lane === "sos") {
+      await this.#firstAttempt;
+      await run();
+      // Without a connection nothing else is tried, so that the SOS is the first call to get through.
+      return !(failed.size && this.#isOffline);
     }
-    // A fault in the app's listener must not stop the queue.
-    await Promise.all(this.#listeners.map((listener) => (async () => listener(outcome))().catch(console.error)));
-    if (outcome.isFinal) {
-      await this.#editing(() => this.#drop(parts));
-      await this.onDropped(call);
+    const { storage } = this.#parts;
+    // The last holder of the lock may have sent some of the calls.
+    if (!storage.lock) await run();
+    else if (await next())
+      await locked(storage, lane === "watch" ? "outbox" : `outbox-${lane}`, LOCK_MS, () => this.queue.load().then(run));
+    return true;
+  }
+
+  async #sendable(lane: Lane): Promise<QueuedCall[]> {
+    if (!this.queue.size) return [];
+    const person = await this.#parts.auth.knownOwner();
+    const isSignedIn = await this.#parts.auth.isSignedIn(person);
+    const waiting = lane === "sos" || lane === "answers" ? this.queue.actions(person) : this.queue.all(person);
+    // The token of an ended session still carries an SOS and its positions.
+    return isSignedIn ? waiting : waiting.filter(({ name }) => EMERGENCY_CALLS.includes(name));
+  }
+
+  async #send(batch: Batch): Promise<Outcome> {
+    const { call, parts, split } = batch;
+    const began = Date.now();
+    const outcome: Outcome = await this.#parts.calls
+      .call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }, call.person)
+      .then(
+        (answer) => ({ call, answer, isFinal: true }),
+        (error) => ({ call, error, isFinal: isRefusal(call, error) }),
+      );
+    const { error, isFinal } = outcome;
+    this.#isOffline = !isFinal && !(error instanceof SafeRouteError && error.status);
+    const tookMs = Date.now() - began;
+    const subject = isFinal ? this.#parts.subjectOf(call) : undefined;
+    const heard = Promise.all(this.#listeners.map((listener) => notify(() => listener({ ...outcome, call: { ...call } }))));
+    await Promise.all([notify(() => subject?.settle(outcome)), within(LISTENER_MS, heard)]);
+    this.#order.note(batch, isFinal, error, tookMs);
+    if (isFinal) {
+      const obsolete = error ? [] : this.queue.actions(call.person).filter((other) => isEndedBy(other, call));
+      await Promise.all([this.queue.remove([...parts, ...obsolete]), split && this.#change(split.call, { points: split.points })]);
+      await notify(() => subject?.update());
     }
     return outcome;
-  }
-
-  async #drop(calls: QueuedCall[]): Promise<void> {
-    await Promise.all(calls.map((call) => (call.id === undefined ? this.#unstored.delete(call) : this.#storage.drop(call.id))));
   }
 }

@@ -2,11 +2,12 @@
 import type { SafeRoute } from "./client.js";
 import { type ErrorFields, SafeRouteError } from "./errors.js";
 import type { Outcome } from "./outbox.js";
-import type { QueuedCall, Storage } from "./storage.js";
-import { mutex, sleep } from "./timing.js";
-import type { Arguments, Fix, Name, Schemas } from "./types.js";
+import type { QueuedCall } from "./storage.js";
+import { abortReason, mutex, notify, sleep } from "./timing.js";
+import type { Arguments, Fix, Given, Name, Schemas } from "./types.js";
+import type { Values } from "./values.js";
 
-/** Another tab may send the queued calls, so `received` also reads the storage this often. */
+/** How often `received` checks that the session and the client still exist. */
 const POLL_MS = 500;
 
 /** `waiting`: a call is still on this phone. `received`: the server has them all. `refused`: see `error`. */
@@ -31,15 +32,14 @@ export abstract class Tracked<Status> {
   onChange: (() => unknown) | undefined;
   /** The positions that the server could not use, since the app started. */
   readonly discarded: { point: Schemas["Point"]; reason: string }[] = [];
-  protected queued: QueuedCall[] = [];
   readonly #exclusively = mutex();
   #changed = new AbortController();
-  #isUnsaved = false;
+  #shown = "";
 
   /** @internal `slot` is the storage's key for the current object of this kind. */
   constructor(
     protected readonly api: SafeRoute,
-    private readonly storage: Storage,
+    private readonly values: Values,
     private readonly slot: string,
     protected saved: Saved<Status>,
   ) {}
@@ -55,24 +55,25 @@ export abstract class Tracked<Status> {
   }
 
   get delivery(): Delivery {
-    return this.saved.error ? "refused" : this.queued.length ? "waiting" : "received";
+    return this.saved.error ? "refused" : this.#waiting ? "waiting" : "received";
   }
 
   /** Wait until the server has every call so far, however long that takes. Throws if it has refused one, or needs a new sign-in. */
   async received({ signal }: { signal?: AbortSignal } = {}): Promise<void> {
+    const { auth, outbox } = this.api;
+    await outbox.queue.load();
     for (;;) {
       const changed = this.#changed.signal;
       await this.update();
       if (this.error) throw this.error;
-      if (!this.queued.length && (await this.api.auth.owner()) === this.saved.person) return;
-      if (signal?.aborted) throw signal.reason;
-      if (this.api.outbox.isClosed) throw new SafeRouteError(0, "", "The client is closed.");
-      if ((await this.api.auth.userId()) !== this.saved.person) {
+      if (!this.#waiting) return;
+      if (signal?.aborted) throw abortReason(signal);
+      if (outbox.isClosed) throw new SafeRouteError(0, "", "The client is closed.");
+      if (auth.isTokenEnded || !(await auth.isSignedIn(this.saved.person))) {
         // The token of an ended session may still carry an SOS.
-        const { length } = this.queued;
-        await this.api.outbox.flush();
-        await this.update();
-        if (this.queued.length < length) continue;
+        const before = this.#waiting;
+        await outbox.flush();
+        if (this.#waiting < before || (!auth.isTokenEnded && (await auth.isSignedIn(this.saved.person)))) continue;
         throw new SafeRouteError(401, "SR041", "Sign in again.");
       }
       await sleep(POLL_MS, changed);
@@ -82,22 +83,19 @@ export abstract class Tracked<Status> {
   /** @internal Load what is stored, apply a change, and store the result. */
   update(change?: () => unknown): Promise<void> {
     return this.#exclusively(async () => {
-      const shown = () => JSON.stringify([this.saved, this.delivery, this.queued.filter(({ given }) => !given.points).length]);
-      const own = async () => (await this.api.outbox.waiting()).filter(({ subject }) => subject === this.saved.subject);
-      const before = shown();
-      this.queued = await own();
-      const stored = (await this.storage.read(this.slot)) as Saved<Status> | undefined;
-      if (stored?.subject === this.saved.subject && !this.#isUnsaved) this.saved = { ...stored };
+      const stored = await this.values.peek<Saved<Status>>(this.slot);
+      if (stored?.subject === this.saved.subject) this.saved = { ...stored };
       if (change) {
         const old = JSON.stringify(this.saved);
         await change();
-        this.queued = await own();
         if (JSON.stringify(this.saved) !== old) await this.#save();
       }
-      if (shown() !== before) {
+      const shown = JSON.stringify([this.saved, this.delivery, this.queued.length]);
+      if (shown !== this.#shown) {
+        this.#shown = shown;
         this.#changed.abort();
         this.#changed = new AbortController();
-        (async () => this.onChange?.())().catch(console.error);
+        notify(() => this.onChange?.());
       }
     });
   }
@@ -116,10 +114,18 @@ export abstract class Tracked<Status> {
     });
   }
 
+  /** This object's waiting calls other than positions. */
+  protected get queued(): QueuedCall[] {
+    return this.api.outbox.queue.actions(this.saved.person).filter(({ subject }) => subject === this.saved.subject);
+  }
+
+  get #waiting(): number {
+    return this.api.outbox.queue.count(this.saved.subject);
+  }
+
   protected takeRefusal(call: QueuedCall, error: SafeRouteError): void {
     // If she has already tried again, for example with the right code, then that attempt counts.
-    const isRetry = ({ id, name, given }: QueuedCall) =>
-      id !== call.id && !given.points && (name === call.name || (given.code && call.given.code));
+    const isRetry = (other: QueuedCall) => other !== call && (other.name === call.name || (other.given.code && call.given.code));
     if (!this.queued.some(isRetry)) this.saved.error ??= error.toJSON();
   }
 
@@ -131,23 +137,23 @@ export abstract class Tracked<Status> {
   /** Queue a call. `given` runs once this object is up to date. */
   protected queue<N extends Name>(name: N, given: () => Arguments<N>): Promise<void> {
     return this.update(async () => {
-      if ((await this.api.auth.owner()) !== this.saved.person) throw new SafeRouteError(401, "SR041", "Sign in again.");
+      const [{ auth }, { person }] = [this.api, this.saved];
+      if ((await auth.knownOwner()) !== person && (await auth.owner()) !== person) throw new SafeRouteError(401, "SR041", "Sign in again.");
       if (!name.startsWith("record_")) this.saved.error = null;
-      return this.api.outbox.add(name, given(), { subject: this.saved.subject });
+      return this.enqueue(name, given());
     });
+  }
+
+  protected enqueue<N extends Name>(name: N, given: Arguments<N>): Promise<void> {
+    const { subject, person } = this.saved;
+    return this.api.outbox.enqueue({ name, given: given as Given, subject, person });
   }
 
   protected point(fix: Fix): Schemas["Point"] {
     return { ...fix, recorded_at: fix.recorded_at ?? this.api.time() };
   }
 
-  /** A full storage must not hide the answer to an SOS, so the object then goes on in memory. */
   async #save(): Promise<void> {
-    if (await this.isCurrent((await this.storage.read(this.slot)) as Saved<Status> | undefined)) {
-      this.#isUnsaved = await this.storage.write(this.slot, this.saved).then(
-        () => false,
-        () => true,
-      );
-    }
+    if (await this.isCurrent(await this.values.peek(this.slot))) await this.values.write(this.slot, { ...this.saved });
   }
 }

@@ -23,8 +23,8 @@ export class Walk extends Tracked<Watch> {
   start(trip: Trip, checks: Checks): Promise<void> {
     const { id: journey_id, api } = this;
     return this.update(async () => {
-      await api.outbox.add("start_journey", { started_at: api.time(), ...trip, journey_id }, { subject: journey_id });
-      await api.outbox.add("watch_journey", { ...checks, journey_id }, { subject: journey_id });
+      await this.enqueue("start_journey", { started_at: api.time(), ...trip, journey_id });
+      await this.enqueue("watch_journey", { ...checks, journey_id });
     });
   }
 
@@ -79,7 +79,8 @@ export class Walk extends Tracked<Watch> {
   }
 
   #end(arrived: boolean, code: string | undefined): Promise<void> {
-    return this.queue("end_journey", () => ({ journey_id: this.id, ended_at: this.api.time(), arrived, ...(code && { code }) }));
+    const ended_at = this.api.time();
+    return this.queue("end_journey", () => ({ journey_id: this.id, ended_at, arrived, ...(code && { code }) }));
   }
 
   async #show<T extends Watch>(asked: Promise<T>): Promise<T> {

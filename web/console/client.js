@@ -2,6 +2,7 @@
 
 // clients/typescript/browser.ts
 var STEAL_AFTER_MS = 2e4;
+var HANGS_AFTER_MS = 3e3;
 async function lock(name, work) {
   let result;
   const hold = () => {
@@ -21,26 +22,81 @@ function open(name) {
       request.result.createObjectStore("kept");
       request.result.createObjectStore("outbox", { keyPath: "id", autoIncrement: true });
     };
-    request.onsuccess = () => resolve(request.result);
+    request.onsuccess = () => {
+      request.result.onversionchange = () => request.result.close();
+      resolve(request.result);
+    };
     request.onerror = () => reject(request.error);
   });
 }
+function spareOf(name) {
+  const key = `${name}.spare-token`;
+  return {
+    read() {
+      try {
+        return JSON.parse(localStorage.getItem(key) ?? "");
+      } catch {
+        return void 0;
+      }
+    },
+    write(session) {
+      try {
+        const text = JSON.stringify(session ? { access: session.access, person: session.person } : null);
+        localStorage.removeItem(key);
+        localStorage.setItem(key, text);
+      } catch {
+      }
+    }
+  };
+}
 function browserStorage(name) {
   let opening;
-  async function run(store, mode, act) {
+  const spare = spareOf(name);
+  async function transact(store, mode, act) {
     opening ??= open(name);
     const transaction = (await opening).transaction(store, mode);
     const request = act(transaction.objectStore(store));
-    transaction.commit();
+    transaction.commit?.();
     return new Promise((resolve, reject) => {
       transaction.oncomplete = () => resolve(request.result);
       transaction.onabort = transaction.onerror = () => reject(transaction.error);
     });
   }
+  async function run(...work) {
+    const first = transact(...work);
+    const used = opening;
+    const discard = () => {
+      if (opening === used) opening = void 0;
+      used?.then((database) => database.close()).catch(() => null);
+    };
+    const timer = setTimeout(discard, HANGS_AFTER_MS);
+    try {
+      return await first;
+    } catch {
+      discard();
+      return await transact(...work);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
   return {
-    read: (key) => run("kept", "readonly", (kept) => kept.get(key)),
-    write: (key, value) => run("kept", "readwrite", (kept) => kept.put(value, key)),
-    remove: (key) => run("kept", "readwrite", (kept) => kept.delete(key)),
+    async read(key) {
+      const value = await run("kept", "readonly", (kept) => kept.get(key));
+      if (key !== "session" || !value?.access) return value;
+      const copy2 = spare.read();
+      if (copy2 !== void 0 && copy2?.person !== value.person) return void 0;
+      if (copy2?.access !== value.access) spare.write(value);
+      return value;
+    },
+    write(key, value) {
+      if (key === "session") spare.write(value);
+      return run("kept", "readwrite", (kept) => kept.put(value, key));
+    },
+    remove(key) {
+      if (key === "session") spare.write(void 0);
+      return run("kept", "readwrite", (kept) => kept.delete(key));
+    },
+    spareToken: spare.read,
     put: (call) => run("outbox", "readwrite", (outbox) => outbox.put(call)),
     all: () => run("outbox", "readonly", (outbox) => outbox.getAll()),
     drop: (id) => run("outbox", "readwrite", (outbox) => outbox.delete(id)),
@@ -50,6 +106,7 @@ function browserStorage(name) {
 
 // clients/typescript/ids.ts
 var newId = () => globalThis.crypto?.randomUUID?.() ?? "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, () => Math.floor(Math.random() * 16).toString(16));
+var nextNumber = (last) => Math.max(last + 1, Date.now() * 2048) + Math.floor(Math.random() * 1024);
 
 // clients/typescript/errors.ts
 var SafeRouteError = class _SafeRouteError extends Error {
@@ -95,12 +152,20 @@ function sleep(ms, signal) {
     signal?.addEventListener("abort", wake);
   });
 }
+function within(ms, work) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => resolve(void 0), ms);
+    work.then(resolve, reject).then(() => clearTimeout(timer));
+  });
+}
+var notify = (listener) => (async () => listener())().catch(console.error);
+var abortReason = (signal) => signal.reason ?? Object.assign(new Error("The operation was aborted."), { name: "AbortError" });
 var backoffMs = (failures) => Math.random() * Math.min(3e4, 500 * 2 ** failures);
-function mutex() {
+function mutex(patienceMs) {
   let last = Promise.resolve();
   return (work) => {
-    const turn = last.then(work, work);
-    last = turn;
+    const turn = last.then(work);
+    last = (patienceMs ? last.then(() => within(patienceMs, turn)) : turn).catch(() => null);
     return turn;
   };
 }
@@ -119,24 +184,23 @@ function coalesced(exclusively, work) {
 var POLL_MS = 500;
 var Tracked = class {
   /** @internal `slot` is the storage's key for the current object of this kind. */
-  constructor(api, storage, slot, saved) {
+  constructor(api, values, slot, saved) {
     this.api = api;
-    this.storage = storage;
+    this.values = values;
     this.slot = slot;
     this.saved = saved;
   }
   api;
-  storage;
+  values;
   slot;
   saved;
   /** Is called whenever the state, the status or the delivery has changed. */
   onChange;
   /** The positions that the server could not use, since the app started. */
   discarded = [];
-  queued = [];
   #exclusively = mutex();
   #changed = new AbortController();
-  #isUnsaved = false;
+  #shown = "";
   /** The server's last answer, or null before the first. */
   get status() {
     return this.saved.status ?? null;
@@ -146,22 +210,23 @@ var Tracked = class {
     return this.saved.error ? SafeRouteError.of(this.saved.error) : null;
   }
   get delivery() {
-    return this.saved.error ? "refused" : this.queued.length ? "waiting" : "received";
+    return this.saved.error ? "refused" : this.#waiting ? "waiting" : "received";
   }
   /** Wait until the server has every call so far, however long that takes. Throws if it has refused one, or needs a new sign-in. */
   async received({ signal } = {}) {
+    const { auth, outbox } = this.api;
+    await outbox.queue.load();
     for (; ; ) {
       const changed = this.#changed.signal;
       await this.update();
       if (this.error) throw this.error;
-      if (!this.queued.length && await this.api.auth.owner() === this.saved.person) return;
-      if (signal?.aborted) throw signal.reason;
-      if (this.api.outbox.isClosed) throw new SafeRouteError(0, "", "The client is closed.");
-      if (await this.api.auth.userId() !== this.saved.person) {
-        const { length } = this.queued;
-        await this.api.outbox.flush();
-        await this.update();
-        if (this.queued.length < length) continue;
+      if (!this.#waiting) return;
+      if (signal?.aborted) throw abortReason(signal);
+      if (outbox.isClosed) throw new SafeRouteError(0, "", "The client is closed.");
+      if (auth.isTokenEnded || !await auth.isSignedIn(this.saved.person)) {
+        const before = this.#waiting;
+        await outbox.flush();
+        if (this.#waiting < before || !auth.isTokenEnded && await auth.isSignedIn(this.saved.person)) continue;
         throw new SafeRouteError(401, "SR041", "Sign in again.");
       }
       await sleep(POLL_MS, changed);
@@ -170,22 +235,19 @@ var Tracked = class {
   /** @internal Load what is stored, apply a change, and store the result. */
   update(change) {
     return this.#exclusively(async () => {
-      const shown = () => JSON.stringify([this.saved, this.delivery, this.queued.filter(({ given }) => !given.points).length]);
-      const own = async () => (await this.api.outbox.waiting()).filter(({ subject }) => subject === this.saved.subject);
-      const before = shown();
-      this.queued = await own();
-      const stored = await this.storage.read(this.slot);
-      if (stored?.subject === this.saved.subject && !this.#isUnsaved) this.saved = { ...stored };
+      const stored = await this.values.peek(this.slot);
+      if (stored?.subject === this.saved.subject) this.saved = { ...stored };
       if (change) {
         const old = JSON.stringify(this.saved);
         await change();
-        this.queued = await own();
         if (JSON.stringify(this.saved) !== old) await this.#save();
       }
-      if (shown() !== before) {
+      const shown = JSON.stringify([this.saved, this.delivery, this.queued.length]);
+      if (shown !== this.#shown) {
+        this.#shown = shown;
         this.#changed.abort();
         this.#changed = new AbortController();
-        (async () => this.onChange?.())().catch(console.error);
+        notify(() => this.onChange?.());
       }
     });
   }
@@ -202,29 +264,35 @@ var Tracked = class {
       }
     });
   }
+  /** This object's waiting calls other than positions. */
+  get queued() {
+    return this.api.outbox.queue.actions(this.saved.person).filter(({ subject }) => subject === this.saved.subject);
+  }
+  get #waiting() {
+    return this.api.outbox.queue.count(this.saved.subject);
+  }
   takeRefusal(call, error) {
-    const isRetry = ({ id, name, given }) => id !== call.id && !given.points && (name === call.name || given.code && call.given.code);
+    const isRetry = (other) => other !== call && (other.name === call.name || other.given.code && call.given.code);
     if (!this.queued.some(isRetry)) this.saved.error ??= error.toJSON();
   }
   /** Queue a call. `given` runs once this object is up to date. */
   queue(name, given) {
     return this.update(async () => {
-      if (await this.api.auth.owner() !== this.saved.person) throw new SafeRouteError(401, "SR041", "Sign in again.");
+      const [{ auth }, { person }] = [this.api, this.saved];
+      if (await auth.knownOwner() !== person && await auth.owner() !== person) throw new SafeRouteError(401, "SR041", "Sign in again.");
       if (!name.startsWith("record_")) this.saved.error = null;
-      return this.api.outbox.add(name, given(), { subject: this.saved.subject });
+      return this.enqueue(name, given());
     });
+  }
+  enqueue(name, given) {
+    const { subject, person } = this.saved;
+    return this.api.outbox.enqueue({ name, given, subject, person });
   }
   point(fix) {
     return { ...fix, recorded_at: fix.recorded_at ?? this.api.time() };
   }
-  /** A full storage must not hide the answer to an SOS, so the object then goes on in memory. */
   async #save() {
-    if (await this.isCurrent(await this.storage.read(this.slot))) {
-      this.#isUnsaved = await this.storage.write(this.slot, this.saved).then(
-        () => false,
-        () => true
-      );
-    }
+    if (await this.isCurrent(await this.values.peek(this.slot))) await this.values.write(this.slot, { ...this.saved });
   }
 };
 
@@ -249,8 +317,8 @@ var Alert = class extends Tracked {
   }
   /** @internal */
   async press(sos) {
-    const given = { ...sos, raised_at: sos.raised_at ?? this.api.time(), alert_id: newId() };
-    const sending = this.api.outbox.sendSos(given, { subject: this.saved.subject });
+    const given = { ...sos, alert_id: newId() };
+    const sending = this.enqueue("raise_sos", given);
     const updating = this.update(() => {
       this.saved.error = null;
       if (this.status?.ended_at) this.saved.status = null;
@@ -291,7 +359,7 @@ var Alert = class extends Tracked {
     if (!this.#presses.length) await this.#limitAnswers(news);
   }
   async isCurrent() {
-    return this.saved.subject === ownAlert(await this.api.auth.owner());
+    return this.saved.subject === ownAlert(await this.api.auth.knownOwner());
   }
   /** The presses of SOS that the server has not confirmed. */
   get #presses() {
@@ -314,10 +382,37 @@ var Alert = class extends Tracked {
   }
   #answer(name, code) {
     const [alert_id, news] = [this.id, this.#news];
-    const more = { ...code && { code }, ...name !== "acknowledge_alert" && { said_at: this.api.time() } };
+    const said_at = new Date(Math.max(this.api.now(), Date.parse(this.status?.received_at ?? "") + 1 || 0)).toISOString();
+    const more = { ...code && { code }, ...name !== "acknowledge_alert" && { said_at } };
     return this.queue(name, () => ({ alert_id, news: Math.min(news, this.#news), ...more }));
   }
 };
+
+// clients/typescript/guard.ts
+var FIRST_READ_MS = 1e4;
+var WRITE_MS = 2e3;
+var storageError = () => new SafeRouteError(0, "", "The storage of this device cannot be read.");
+function guard() {
+  let missedMs = 0;
+  let hasFailed = false;
+  return async (work, limitMs) => {
+    const attempt = async () => {
+      try {
+        await work();
+        return true;
+      } catch {
+        return false;
+      } finally {
+        missedMs = 0;
+      }
+    };
+    const isDone = await within(limitMs > missedMs ? limitMs : 20, attempt());
+    if (isDone === void 0) missedMs = Math.max(missedMs, limitMs);
+    if (!isDone && !hasFailed) console.warn("Safe Route's storage has failed. The client goes on in memory, which a restart loses.");
+    hasFailed = !isDone;
+    return !hasFailed;
+  };
+}
 
 // clients/typescript/http.ts
 var RETRIES = 2;
@@ -348,16 +443,16 @@ var Http = class {
   #options;
   #written = { token: "", until: 0 };
   #aheadMs = 0;
-  #storage;
+  #values;
   constructor(url, options) {
     this.url = url.replace(/\/+$/, "");
     this.#options = options;
     this.fetch = (...request) => (options.fetch ?? fetch)(...request);
   }
   /** Load and store the clock's correction, which the first call after a restart needs. */
-  async keepClockIn(storage) {
-    this.#storage = storage;
-    this.#aheadMs = Number(await storage.read("clock-ahead-ms").catch(() => 0)) || 0;
+  async keepClockIn(values) {
+    this.#values = values;
+    this.#aheadMs = Number(await values.read("clock-ahead-ms").catch(() => 0)) || 0;
   }
   /** Return the server's time in milliseconds. */
   now() {
@@ -392,7 +487,7 @@ var Http = class {
       this.#learn(response.headers, sentAt);
       return answer;
     } catch (cause) {
-      if (signal?.aborted) throw signal.reason ?? cause;
+      if (signal?.aborted) throw abortReason(signal);
       throw cause instanceof SafeRouteError ? cause : Object.assign(new SafeRouteError(0, "", "No connection"), { cause });
     } finally {
       clearTimeout(timer);
@@ -411,57 +506,13 @@ var Http = class {
     const isPlausible = (aheadMs) => date + aheadMs > sentAt - CLOCK_TOLERANCE_MS && date + aheadMs < Date.now() + CLOCK_TOLERANCE_MS;
     if (date && !isPlausible(this.#aheadMs)) {
       this.#aheadMs = isPlausible(0) ? 0 : Date.now() - date;
-      this.#storage?.write("clock-ahead-ms", this.#aheadMs).catch(() => null);
+      this.#values?.write("clock-ahead-ms", this.#aheadMs);
     }
   }
 };
 
-// clients/typescript/storage.ts
-function sharedMutex(storage, name) {
-  const own = mutex();
-  return (work) => own(() => storage.lock ? storage.lock(name, work) : work());
-}
-function textStorage(load, save) {
-  const exclusively = mutex();
-  let text;
-  const contents = async () => {
-    const loaded = text ?? await load();
-    text ??= loaded || '{"values": {}, "calls": {}, "lastId": 0}';
-    try {
-      return JSON.parse(text);
-    } catch {
-      throw new Error("The storage of Safe Route's client is damaged. Move it away, restart the app, and sign in again.");
-    }
-  };
-  const change = (act) => exclusively(async () => {
-    const changed = await contents();
-    const result = act(changed);
-    const next = JSON.stringify(changed);
-    await save(next);
-    text = next;
-    return result;
-  });
-  return {
-    read: async (key) => (await contents()).values[key],
-    write: (key, value) => change(({ values }) => Object.assign(values, { [key]: value })),
-    remove: (key) => change(({ values }) => delete values[key]),
-    put: (call) => change((stored) => {
-      const id = call.id ?? ++stored.lastId;
-      stored.calls[id] = { ...call, id };
-      return id;
-    }),
-    all: async () => Object.values((await contents()).calls),
-    drop: (id) => change(({ calls }) => delete calls[id])
-  };
-}
-var memoryStorage = () => textStorage(
-  async () => null,
-  async () => null
-);
-
-// clients/typescript/auth.ts
-var SPARE_MS = 6e4;
-var CACHED_TOKEN_MS = 50;
+// clients/typescript/provider.ts
+var ASK_MS = 2e3;
 function subjectOf(token) {
   try {
     return JSON.parse(atob((token?.split(".")[1] ?? "").replace(/-/g, "+").replace(/_/g, "/"))).sub ?? null;
@@ -469,21 +520,158 @@ function subjectOf(token) {
     return null;
   }
 }
+var Provider = class {
+  /** The newest token, which may have expired. */
+  last;
+  #given;
+  #values;
+  #asked = 0;
+  #answered = 0;
+  /** Who has signed out. The function may still give her token for a while, so no call is assumed to be hers. */
+  #left = null;
+  constructor(given, values) {
+    this.#given = given;
+    this.#values = values;
+    this.last = typeof given === "string" ? given : null;
+  }
+  async token() {
+    if (typeof this.#given === "string") return this.#given;
+    const number = ++this.#asked;
+    const token = await this.#given();
+    if (token && number > this.#answered) {
+      const person = subjectOf(token);
+      if (person !== subjectOf(this.last) && person !== this.#left) this.#values.write("token-owner", person ?? void 0);
+      [this.last, this.#answered] = [token, number];
+    }
+    return token || null;
+  }
+  /** Return the last person known. After a restart without a network, the function may give nothing. */
+  async knownOwner() {
+    return this.last ? subjectOf(this.last) : await this.#values.peek("token-owner") ?? null;
+  }
+  /** Ask who is present. */
+  async owner() {
+    const asking = this.token().catch(() => null);
+    const known = this.knownOwner().then((person) => person === this.#left ? null : person);
+    const token = await within(ASK_MS, asking) ?? (await known ? null : await asking);
+    return token ? subjectOf(token) : known;
+  }
+  /** Note that a person has made a call, and so is really there. */
+  confirm(person) {
+    if (person === this.#left) this.#values.write("token-owner", person);
+    this.#left = null;
+  }
+  forget() {
+    if (typeof this.#given === "string") return;
+    [this.#left, this.last, this.#answered] = [subjectOf(this.last) ?? this.#left, null, this.#asked];
+    this.#values.write("token-owner", void 0);
+  }
+};
+
+// clients/typescript/storage.ts
+async function locked(storage, name, patienceMs, work) {
+  let result;
+  const once = () => {
+    result ??= work();
+    return result;
+  };
+  await within(patienceMs, (async () => storage.lock?.(name, once))()).catch(() => null);
+  return once();
+}
+function parseContents(text) {
+  const { values, calls, lastId } = JSON.parse(text);
+  if (!values || !calls) throw new Error("The storage of Safe Route's client is damaged.");
+  return { values, calls, lastId };
+}
+var empty = () => ({ values: {}, calls: {}, lastId: 0 });
+var copy = (value) => value && JSON.parse(JSON.stringify(value));
+var packed = (call) => call.subject && call.subject === call.given.journey_id ? { ...call, subject: "" } : call;
+var unpacked = (call) => call?.subject === "" ? { ...call, subject: String(call.given?.journey_id) } : call;
+function storageOf(contents, change) {
+  return {
+    read: async (key) => copy((await contents()).values[key]),
+    write: (key, value) => change(({ values }) => Object.assign(values, { [key]: copy(value) })),
+    remove: (key) => change(({ values }) => delete values[key]),
+    put: (call) => change((stored) => {
+      const id = call.id ?? ++stored.lastId;
+      stored.calls[id] = { ...copy(packed(call)), id };
+      return id;
+    }),
+    all: async () => Object.values((await contents()).calls).map(unpacked),
+    drop: (id) => change(({ calls }) => delete calls[id])
+  };
+}
+var savingText = mutex(1e3);
+function textStorage(load, save) {
+  let known = { text: "", contents: empty() };
+  const acts = [];
+  const contents = async () => {
+    const text = await load();
+    try {
+      if (text && text !== known.text) known = { text, contents: parseContents(text) };
+    } catch (error) {
+      if (!known.text) throw error;
+    }
+    return known.contents;
+  };
+  const saveAll = coalesced(mutex(), () => {
+    const taken = acts.splice(0);
+    return savingText(async () => {
+      const { values, calls, lastId } = await contents();
+      const changed = { values: { ...values }, calls: { ...calls }, lastId };
+      for (const act of taken) act(changed);
+      const text = JSON.stringify(changed);
+      await save(text);
+      known = { text, contents: changed };
+    });
+  });
+  return storageOf(contents, async (act) => {
+    let result;
+    acts.push((stored) => {
+      result = act(stored);
+    });
+    await saveAll();
+    return result;
+  });
+}
+function memoryStorage() {
+  const contents = empty();
+  return storageOf(
+    async () => contents,
+    async (act) => act(contents)
+  );
+}
+
+// clients/typescript/auth.ts
+var SPARE_MS = 6e4;
+var LOCK_MS = 2e3;
+var ENDED = /^(SR041|SR230)$/;
+var REFUSED = /^(PGRST30.|SR041|SR230)$/;
+var hasCode = (error, codes) => error instanceof SafeRouteError && codes.test(error.code);
 var Auth = class {
   #http;
   #storage;
-  #given;
+  #values;
+  #provider;
   #onSignIn;
-  #exclusively;
-  #lastGiven;
+  #listeners = [];
+  /** The access token of the last session seen. It carries an SOS if the storage is erased. */
+  #lastAccess;
+  /** The token whose end was announced last. */
+  #announced;
   #renewal;
   /** @internal */
-  constructor(http, storage, given, onSignIn) {
+  constructor(http, storage, values, given, onSignIn) {
     this.#http = http;
     this.#storage = storage;
-    this.#given = given;
+    this.#values = values;
+    this.#provider = given === void 0 ? void 0 : new Provider(given, values);
     this.#onSignIn = onSignIn;
-    this.#exclusively = sharedMutex(storage, "session");
+    this.knownOwner().catch(() => null);
+  }
+  /** Call `listener` with the person's id when her session has ended without `signOut`, so that she must sign in again. */
+  onEnded(listener) {
+    this.#listeners.push(listener);
   }
   /** Have a code sent to a phone number or an e-mail address. */
   requestCode(form) {
@@ -499,17 +687,24 @@ var Auth = class {
   }
   /** Use the tokens that another call has returned, such as `/auth/undo`. Resolves to the person's id. */
   async begin(tokens) {
-    await this.#exclusively(() => this.#storage.remove("ended-session").then(() => this.#keep(tokens)));
+    if (!await this.#keep(tokens)) {
+      await Promise.all([this.#values.write("session", void 0), this.#keep(tokens)]);
+    }
+    await this.#values.write("ended-session", void 0);
     this.#onSignIn();
     return tokens.user_id;
   }
-  /** Forget the session, the walk and the alert. Queued calls wait until the same person signs in again. */
+  /** Forget the session, the walk and the alert, and resolve to whether the storage has too. Queued calls wait for her next sign-in. */
   async signOut() {
-    const session = await this.#session();
-    await Promise.all(["session", "ended-session", "current-walk", "current-alert"].map((key) => this.#storage.remove(key)));
+    this.#provider?.forget();
+    const session = await this.#values.peek("session");
+    const marking = this.#values.write("ended-session", "");
+    const keys = ["session", "current-walk", "current-alert"];
+    const [, isForgotten] = await Promise.all([marking, ...keys.map((key) => this.#values.write(key, void 0))]);
     if (session?.refresh) {
       await this.#http.send("/auth/sign-out", { refresh_token: session.refresh }).catch(() => null);
     }
+    return isForgotten;
   }
   /** Send any other request of `/auth`, once. `token` replaces the person's. */
   request(method, path, body, options = {}) {
@@ -518,74 +713,115 @@ var Auth = class {
   }
   /** Return the id of the person who is signed in, or null. */
   async userId() {
-    return this.#given === void 0 ? (await this.#session())?.person ?? null : this.owner();
+    return this.#provider ? this.owner() : (await this.#session())?.person ?? null;
   }
   /** Return an access token that is good for a while and is not the `refused` one, or null if nobody is signed in. */
   async token(refused) {
-    if (this.#given !== void 0) {
-      this.#lastGiven = typeof this.#given === "string" ? this.#given : await this.#given();
-      return this.#lastGiven;
-    }
+    if (this.#provider) return this.#provider.token();
     const session = await this.#session();
     if (!session) return null;
     const lasts = (spareMs) => session.access !== refused && Date.now() < session.ends + spareMs;
     if (lasts(0)) return session.access;
-    this.#renewal ??= this.#exclusively(() => this.#renew(session)).finally(() => {
+    this.#renewal ??= locked(this.#storage, "session", LOCK_MS, () => this.#renew(session)).finally(() => {
       this.#renewal = void 0;
     });
     return this.#renewal.catch((error) => lasts(SPARE_MS) ? session.access : Promise.reject(error));
   }
-  /** @internal Return whose calls are queued. She can still call for help after somebody else has ended her session. */
+  /** @internal Return who is present. She can still call for help after somebody else has ended her session. */
   async owner() {
-    if (this.#given === void 0) return (await this.#session())?.person ?? subjectOf(await this.#lastToken());
-    const known = await this.#storage.read("token-owner").catch(() => null);
-    const asked = this.#lastToken().catch(() => null);
-    const token = await (known ? Promise.race([asked, sleep(2 * CACHED_TOKEN_MS)]) : asked);
-    if (!token) return known ?? null;
-    const person = subjectOf(token);
-    if (person && person !== known) this.#storage.write("token-owner", person).catch(() => null);
-    return person;
+    return this.#provider ? this.#provider.owner() : (await this.#session())?.person ?? subjectOf(await this.#lastToken());
   }
-  /** @internal Send with a token. If it is refused, perhaps because the phone's clock was changed, send again with a new one. */
-  async authorized(send, isSos2 = false) {
-    const token = await (isSos2 ? this.#lastToken() : this.token());
+  /** @internal Return the owner without asking a token function. */
+  knownOwner() {
+    return this.#provider?.knownOwner() ?? this.owner();
+  }
+  /** @internal Return the person to whom a new call belongs. If only the storage knows her, that gets some time to recover. */
+  async requireOwner() {
+    for (const until = Date.now() + FIRST_READ_MS; ; await sleep(250)) {
+      const person = await this.owner().catch((error) => Date.now() < until ? void 0 : Promise.reject(error));
+      if (person === void 0) continue;
+      if (!person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
+      this.#provider?.confirm(person);
+      return person;
+    }
+  }
+  /** @internal Return whether this person's calls can be sent, as far as the client knows. */
+  async isSignedIn(person) {
+    return person === await (this.#provider ? this.knownOwner() : this.userId());
+  }
+  /** @internal Whether the server has ended the session of the newest token that the app has given. */
+  get isTokenEnded() {
+    return Boolean(this.#announced) && this.#announced === this.#provider?.last;
+  }
+  /**
+   * @internal Send with a token. If it is refused, perhaps because the phone's clock was changed, send again with a new one.
+   *
+   * Only a token of `caller.person` is sent. If that is not set, the first attempt sets it for the later ones.
+   */
+  async authorized(send, isSos2 = false, caller = {}) {
+    if (isSos2 || !this.#provider) caller.person ??= await (isSos2 ? this.owner() : this.userId());
+    const sendAsCaller = async (token2) => {
+      const person = subjectOf(token2);
+      caller.person ??= person;
+      if (person && person !== caller.person) throw new SafeRouteError(401, "", "Somebody else has signed in since this call was made.");
+      return send(token2);
+    };
+    let token = isSos2 && await this.#lastToken() || await this.token();
     try {
-      return await send(token);
+      return await sendAsCaller(token).catch(async (error) => {
+        const renewed = token && hasCode(error, REFUSED) && await this.token(token);
+        if (!renewed || renewed === token) throw error;
+        token = renewed;
+        return sendAsCaller(token);
+      });
     } catch (error) {
-      if (!(token && error instanceof SafeRouteError && /^(PGRST30.|SR041|SR230)$/.test(error.code))) throw error;
-      const renewed = await this.token(token);
-      if (!renewed || renewed === token) throw error;
-      return send(renewed);
+      if (token && hasCode(error, ENDED)) await this.#end(token);
+      throw error;
     }
   }
   /** Return the newest token without waiting for a renewal. The server accepts an expired one for an SOS. */
   async #lastToken() {
-    if (this.#given === void 0) {
-      return (await this.#session())?.access ?? await this.#storage.read("ended-session") ?? null;
-    }
-    const last = this.#lastGiven;
-    return last ? Promise.race([this.token().catch(() => last), sleep(CACHED_TOKEN_MS).then(() => last)]) : this.token();
+    if (this.#provider) return this.#provider.last;
+    return ((await this.#session())?.access ?? await this.#values.peek("ended-session") ?? this.#lastAccess) || null;
   }
   async #renew({ refresh, access }) {
+    if (refresh === "") throw storageError();
     const isCurrent = async () => (await this.#session())?.access === access;
     try {
       const tokens = await isCurrent() && await this.#http.send("/auth/refresh", { refresh_token: refresh });
       if (tokens && await isCurrent()) await this.#keep(tokens);
     } catch (error) {
-      if (!(error instanceof SafeRouteError && error.code === "SR041")) throw error;
-      if (await isCurrent()) {
-        await this.#storage.write("ended-session", access);
-        await this.#storage.remove("session");
-      }
+      if (!hasCode(error, ENDED)) throw error;
+      await this.#end(access);
     }
     return (await this.#session())?.access ?? null;
   }
-  #session() {
-    return this.#storage.read("session");
+  async #end(access) {
+    if (!this.#provider) {
+      if ((await this.#session())?.access !== access) return;
+      await Promise.all([this.#values.write("ended-session", access), this.#values.write("session", void 0)]);
+    }
+    this.#announce(access);
+  }
+  #announce(access) {
+    if (access === this.#announced) return;
+    this.#announced = access;
+    for (const listener of this.#listeners) notify(() => listener(subjectOf(access)));
+  }
+  async #session() {
+    const session = await this.#values.read("session");
+    if (session) {
+      this.#lastAccess = session.access;
+    } else if (this.#lastAccess) {
+      if (await this.#values.peek("ended-session") === "") this.#lastAccess = void 0;
+      if (this.#lastAccess) this.#announce(this.#lastAccess);
+    }
+    return session;
   }
   #keep({ access_token, refresh_token, expires_in, user_id }) {
+    this.#lastAccess = access_token;
     const ends = Date.now() + expires_in * 1e3 - SPARE_MS;
-    return this.#storage.write("session", { access: access_token, refresh: refresh_token, ends, person: user_id });
+    return this.#values.write("session", { access: access_token, refresh: refresh_token, ends, person: user_id });
   }
 };
 
@@ -601,7 +837,9 @@ var Calls = class {
     this.#http = http;
     this.#auth = auth;
   }
-  async call(name, given, { idempotencyKey, signal, retries, token } = {}) {
+  /** Call a function in the name of `person`, or else of whoever is present now. */
+  async call(name, given, { idempotencyKey, signal, retries, token } = {}, person = null) {
+    const caller = { person };
     const isSos2 = name === "raise_sos";
     const presses = isSos2 ? ++this.#presses : this.#presses;
     const isWanted = () => !ALL_CLEARS.includes(name) || presses === this.#presses || given.news !== void 0;
@@ -610,7 +848,7 @@ var Calls = class {
         if (!isWanted()) throw new SafeRouteError(409, "", "The all-clear was dropped, because an SOS has followed it.");
         return this.#http.send(`/rpc/${encodeURIComponent(name)}`, given, { token: token2, key: key2, signal });
       };
-      return token === void 0 ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name)) : send(token);
+      return token === void 0 ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name), caller) : send(token);
     };
     const key = idempotencyKey ?? keyFor(name, given);
     try {
@@ -624,29 +862,45 @@ var Calls = class {
 
 // clients/typescript/live.ts
 var SILENCE_MS = 6e4;
+var OPENING_MS = 2e3;
 var MESSAGES = ["alert", "watch", "contact", "position", "state", "snapshot"];
 var DISPLACED = 4409;
+function readerOf({ body }) {
+  if (body?.getReader && typeof TextDecoder !== "undefined") return body.getReader();
+  const hint = 'In React Native, give the client the fetch of "expo/fetch", or poll with refresh().';
+  throw new SafeRouteError(400, "NO_STREAM", `Live updates need a fetch that can stream, and TextDecoder. ${hint}`, null, hint);
+}
+async function open2(http, query, request) {
+  const opening = http.fetch(`${http.url}/live/events?${query}`, request);
+  const opened = await within(OPENING_MS, opening);
+  if (opened) return opened;
+  const probing = http.fetch(`${http.url}/live/events`, request).then(readerOf, () => null);
+  return Promise.race([opening, probing.then(() => opening)]);
+}
 async function* connection(http, auth, query, signals) {
   const { createParser } = await import("eventsource-parser");
   const limit = new AbortController();
-  const abort = () => limit.abort();
+  const abort = () => {
+    clearTimeout(timer);
+    limit.abort();
+  };
   let timer = setTimeout(abort, SILENCE_MS);
   for (const signal of signals) signal.addEventListener("abort", abort);
   try {
     if (signals.some(({ aborted }) => aborted)) return;
     const response = await auth.authorized(async (token) => {
       const headers = token ? { Authorization: `Bearer ${token}` } : {};
-      const opened = await http.fetch(`${http.url}/live/events?${query}`, { headers, signal: limit.signal });
+      const opened = await open2(http, query, { headers, signal: limit.signal });
       if (!opened.ok) throw await refusal(opened);
       return opened;
     });
     const texts = [];
     const parser = createParser({ onEvent: ({ data }) => texts.push(data) });
-    const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-    for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
+    const [reader, decoder] = [readerOf(response), new TextDecoder()];
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
       clearTimeout(timer);
       timer = setTimeout(abort, SILENCE_MS);
-      parser.feed(chunk.value);
+      parser.feed(decoder.decode(chunk.value, { stream: true }));
       for (const frame of texts.splice(0).map((text) => JSON.parse(text))) {
         if (MESSAGES.includes(frame.type)) yield frame;
         else if (frame.code === DISPLACED) throw new SafeRouteError(409, String(DISPLACED), frame.reason);
@@ -656,7 +910,6 @@ async function* connection(http, auth, query, signals) {
   } catch (error) {
     if (error instanceof SafeRouteError && error.code && !error.isPassing) throw error;
   } finally {
-    clearTimeout(timer);
     for (const signal of signals) signal.removeEventListener("abort", abort);
     abort();
   }
@@ -680,125 +933,310 @@ async function* follow(http, auth, topic, { since, signal }, closed) {
   }
 }
 
+// clients/typescript/order.ts
+var LANES = ["sos", "answers", "watch", "rest"];
+var MOST_POINTS = { record_points: 1e3, record_alert_points: 100 };
+var FEWEST_POINTS = 10;
+var BATCH_MS = 3e3;
+var STUCK_AFTER = 3;
+var DEADLINES = ["watch_journey", "extend_watch"];
+var isSos = ({ name }) => name === "raise_sos";
+var isAllClear = ({ name }) => ALL_CLEARS.includes(name);
+var isPositions = ({ name, given }) => name in MOST_POINTS && Array.isArray(given.points);
+var isEndedBy = (call, end) => end.name === "end_journey" && DEADLINES.includes(call.name) && call.given.journey_id === end.given.journey_id;
+var groupOf = (call) => isPositions(call) ? call.given.journey_id ?? call.name : call;
+function combined(first, calls, most) {
+  const points = [];
+  const batch = { call: { ...first, given: { ...first.given, points } }, parts: [] };
+  for (const call of calls.slice(-most).reverse()) {
+    const [own, room] = [call.given.points, most - points.length];
+    if (!room) break;
+    points.unshift(...own.slice(-room));
+    if (own.length > room) batch.split = { call, points: own.slice(0, -room) };
+    else batch.parts.push(call);
+  }
+  return batch;
+}
+var Order = class {
+  #passed = /* @__PURE__ */ new WeakSet();
+  #errors = /* @__PURE__ */ new WeakMap();
+  /** Until when each person's function is over its rate limit. */
+  #limitedUntil = /* @__PURE__ */ new Map();
+  #batchSize = 100;
+  laneOf(call) {
+    if (isPositions(call)) return this.#passed.has(call) ? "rest" : "watch";
+    if (isSos(call)) return "sos";
+    if (isAllClear(call) || call.name === "acknowledge_alert") return "answers";
+    return call.given.journey_id ? "watch" : "rest";
+  }
+  /** Return a lane's next request. `failed` has the groups that were tried in vain in this round. */
+  next(lane, waiting, failed) {
+    const actions = waiting.filter((call) => !isPositions(call));
+    const own = waiting.filter((call) => this.laneOf(call) === lane && !failed.has(groupOf(call)));
+    const first = own.find((call) => {
+      const earlier = isPositions(call) ? actions : actions.slice(0, actions.indexOf(call));
+      return isSos(call) || !(this.#isLimited(call) || earlier.some((other) => this.#dependsOn(call, other)));
+    });
+    if (!first || !isPositions(first)) return first && { call: first, parts: [first] };
+    const track = own.filter((call) => groupOf(call) === groupOf(first));
+    if (lane === "watch") return { ...combined(first, track, FEWEST_POINTS), passed: track };
+    return combined(first, track, Math.min(this.#batchSize, MOST_POINTS[first.name]));
+  }
+  /** Learn from an attempt. */
+  note({ call, passed }, isFinal, error, tookMs) {
+    const { status = 0, retryAfter = 0 } = error instanceof SafeRouteError ? error : {};
+    if (status === 429) this.#limitedUntil.set(`${call.person} ${call.name}`, Date.now() + retryAfter * 1e3);
+    this.#errors.set(call, status === 429 ? STUCK_AFTER : status && (this.#errors.get(call) ?? 0) + 1);
+    if (passed) {
+      for (const each of isFinal ? passed : []) this.#passed.add(each);
+    } else if (isPositions(call)) {
+      const factor = isFinal ? Math.min(10, BATCH_MS / Math.max(1, tookMs)) : 0.25;
+      this.#batchSize = Math.max(FEWEST_POINTS, Math.floor(call.given.points.length * factor));
+    }
+  }
+  #isLimited({ person, name }) {
+    return Date.now() < (this.#limitedUntil.get(`${person} ${name}`) ?? 0);
+  }
+  /** Return whether a call must wait for an earlier one. Nothing waits for positions, which an overloaded server refuses first. */
+  #dependsOn(call, earlier) {
+    if (isSos(earlier)) return isAllClear(call) || ["end_journey", "record_alert_points"].includes(call.name);
+    if (isAllClear(call)) return isAllClear(earlier);
+    const ids = Object.keys(call.given).filter((field) => field.endsWith("_id") && call.given[field]);
+    if (!ids.length) return call.name === earlier.name;
+    if (!ids.some((field) => call.given[field] === earlier.given[field])) return false;
+    if (!call.given.journey_id || earlier.name === "start_journey") return true;
+    if (isPositions(call)) return false;
+    if (isEndedBy(earlier, call)) return !this.#isLimited(earlier) && (this.#errors.get(earlier) ?? 0) < STUCK_AFTER;
+    return [call.name, "watch_journey"].includes(earlier.name) || [call, earlier].every(({ name }) => DEADLINES.includes(name));
+  }
+};
+
+// clients/typescript/queue.ts
+var isIntact = (row) => typeof row?.name === "string" && row.given && typeof row.given === "object";
+var byAge = (a, b) => (a.order ?? 0) - (b.order ?? 0) || (a.id ?? 0) - (b.id ?? 0);
+var Queue = class {
+  #storage;
+  #onGone;
+  /** Each call, with the tick at which this client last stored it. */
+  #calls = /* @__PURE__ */ new Map();
+  /** The calls other than positions. There are only a few. */
+  #actions = /* @__PURE__ */ new Set();
+  #counts = /* @__PURE__ */ new Map();
+  #unstored = /* @__PURE__ */ new Set();
+  #storing = /* @__PURE__ */ new Map();
+  /** The removed calls that the storage may still list, with the tick of their removal. */
+  #removed = /* @__PURE__ */ new Map();
+  #pressedHere = /* @__PURE__ */ new WeakSet();
+  #reading = guard();
+  #writing = guard();
+  #tick = 0;
+  #loadedAt = 0;
+  #lastOrder = 0;
+  /** `onGone` gets the calls that another client has taken out of the storage. */
+  constructor(storage, onGone) {
+    this.#storage = storage;
+    this.#onGone = onGone;
+  }
+  get isLoaded() {
+    return this.#loadedAt > 0;
+  }
+  get size() {
+    return this.#calls.size;
+  }
+  /** Return a person's calls, oldest first. */
+  all(person) {
+    return [...this.#calls.keys()].filter((call) => person && call.person === person).sort(byAge);
+  }
+  /** Return a person's calls other than positions, oldest first. */
+  actions(person) {
+    return [...this.#actions].filter((call) => person && call.person === person).sort(byAge);
+  }
+  /** Return how many calls of a walk or an alert are waiting. */
+  count(subject) {
+    return this.#counts.get(subject) ?? 0;
+  }
+  add(call) {
+    call.order = nextNumber(this.#lastOrder);
+    if (isSos(call)) this.#pressedHere.add(call);
+    this.#index(call);
+    return this.store(call);
+  }
+  /** Store a new or changed call, and resolve to whether that worked. */
+  async store(call) {
+    if (!this.#calls.has(call)) return true;
+    this.#unstored.add(call);
+    const put = () => this.#writing(() => this.#put(call), WRITE_MS);
+    const storing = this.#storing.get(call)?.then(put) ?? put();
+    this.#storing.set(call, storing);
+    await storing;
+    if (this.#storing.get(call) === storing) this.#storing.delete(call);
+    return storing;
+  }
+  async remove(calls) {
+    for (const call of calls) {
+      this.#forget(call);
+      this.#removed.set(call, ++this.#tick);
+    }
+    await this.#drop(calls);
+  }
+  /** Take over what an earlier run or another client has stored. */
+  async load() {
+    const began = ++this.#tick;
+    const limitMs = this.isLoaded || this.size ? WRITE_MS : FIRST_READ_MS;
+    await this.#reading(async () => this.#merge(await this.#storage.all(), began), limitMs);
+  }
+  /** Store what the storage has refused earlier, the positions last. */
+  async catchUp() {
+    for (const call of [...this.#actions, ...this.#unstored]) {
+      if (this.#unstored.has(call) && !await this.store(call)) return;
+    }
+  }
+  async #put(call) {
+    if (!this.#unstored.has(call)) return;
+    const { given } = call;
+    const id = await this.#storage.put({ ...call });
+    call.id ??= id;
+    if (!this.#calls.has(call) || call.id !== id) {
+      this.#removed.set({ ...call, id }, ++this.#tick);
+      await this.#storage.drop(id);
+      return;
+    }
+    this.#calls.set(call, ++this.#tick);
+    if (call.given === given) this.#unstored.delete(call);
+  }
+  async #drop(calls) {
+    const ids = calls.flatMap(({ id }) => id ?? []);
+    if (ids.length) await this.#writing(() => Promise.all(ids.map((id) => this.#storage.drop(id))), WRITE_MS);
+  }
+  /** Merge a list that was read from the tick `began` on, and so may lack this client's later changes. */
+  #merge(listed, began) {
+    if (began < this.#loadedAt) return;
+    const rows = listed.filter(isIntact);
+    const known = [...this.#removed.keys(), ...this.#calls.keys()];
+    const byId = new Map(known.map((call) => [call.id, call]));
+    const withoutId = new Map(known.filter(({ id }) => id === void 0).map((call) => [call.order, call]));
+    const isSettled = (call) => !this.#unstored.has(call) && (this.#calls.get(call) ?? began) < began;
+    const found = /* @__PURE__ */ new Set();
+    for (const row of rows) {
+      const same = byId.get(row.id);
+      const call = same && (row.order ?? same.order) === same.order ? same : withoutId.get(row.order);
+      if (!call) this.#index({ ...row });
+      else found.add(Object.assign(call, { id: row.id }, isSettled(call) && { given: row.given }));
+    }
+    this.#loadedAt = began;
+    this.#drop([...found].filter((call) => this.#removed.has(call)));
+    if (rows.length < listed.length) return;
+    for (const [call, removedAt] of this.#removed) {
+      if (!found.has(call) && removedAt < began) this.#removed.delete(call);
+    }
+    const missing = known.filter((call) => !found.has(call) && isSettled(call));
+    const isWithdrawn = (sos) => rows.some((row) => row.name === "cancel_sos" && row.given.alert_id === sos.given.alert_id);
+    const gone = missing.filter((call) => !this.#pressedHere.has(call) || isWithdrawn(call));
+    for (const call of gone) this.#forget(call);
+    for (const call of missing.filter((each) => this.#calls.has(each))) {
+      delete call.id;
+      this.#unstored.add(call);
+    }
+    this.#onGone(gone);
+  }
+  #index(call) {
+    this.#calls.set(call, 0);
+    if (!isPositions(call)) this.#actions.add(call);
+    this.#counts.set(call.subject, (this.#counts.get(call.subject) ?? 0) + 1);
+    this.#lastOrder = Math.max(this.#lastOrder, Number(call.order) || 0);
+  }
+  #forget(call) {
+    if (!this.#calls.delete(call)) return;
+    this.#actions.delete(call);
+    this.#unstored.delete(call);
+    this.#counts.set(call.subject, (this.#counts.get(call.subject) ?? 0) - 1);
+  }
+};
+
 // clients/typescript/outbox.ts
 var RETRY_MS = 3e3;
-var BATCHES = { record_points: 1e3, record_alert_points: 100 };
-var LOCKS = ["outbox-sos", "outbox-all-clears", "outbox"];
-var isSos = ({ name }) => name === "raise_sos";
-var priorityOf = (call) => isSos(call) ? 0 : ALL_CLEARS.includes(call.name) ? 1 : 2;
-var batchOf = ({ name, given }) => `${name} ${given.journey_id}`;
+var LISTENER_MS = 1e3;
+var LOCK_MS2 = 5e3;
 function isRefusal(call, error) {
   if (!(error instanceof SafeRouteError) || error.isPassing || error.status === 401) return false;
   return (isSos(call) ? /^SR\d+$/ : /^(PGRST\d+|[0-9A-Z]{5})$/).test(error.code);
 }
-function batched(first, waiting) {
-  const most = BATCHES[first.name];
-  if (!most) return [first, [first]];
-  const parts = [];
-  let points = [];
-  for (const call of waiting.filter((other) => batchOf(other) === batchOf(first))) {
-    const more = points.concat(call.given.points);
-    if (parts.length && more.length > most) break;
-    points = more;
-    parts.push(call);
-  }
-  return [{ ...first, given: { ...first.given, points } }, parts];
-}
 var Outbox = class {
-  #storage;
-  #auth;
-  #calls;
-  #drains;
-  #editing = mutex();
-  #listeners = [];
-  /** Calls for help that the storage has not taken, perhaps because it is full. */
-  #unstored = /* @__PURE__ */ new Set();
-  /** Until when each function is over its rate limit. */
-  #limitedUntil = /* @__PURE__ */ new Map();
-  #timer;
+  /** @internal */
+  queue;
   /** @internal Whether the queue has stopped sending by itself. */
   isClosed = false;
-  /** @internal Is called after a call has left the queue. */
-  onDropped = () => null;
+  #parts;
+  #order = new Order();
+  #drains = LANES.map((lane) => coalesced(mutex(), () => this.#drain(lane)));
+  #listeners = [];
+  /** The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
+  #firstAttempt;
+  #timer;
+  /** Sends what an earlier run has left, unless the app flushes first. */
+  #start = setTimeout(() => this.wake());
+  #isOffline = false;
   /** @internal */
-  constructor(storage, auth, calls) {
-    this.#storage = storage;
-    this.#auth = auth;
-    this.#calls = calls;
-    this.#drains = LOCKS.map((name, priority) => coalesced(sharedMutex(storage, name), () => this.#drain(priority)));
+  constructor(parts) {
+    this.#parts = parts;
+    this.queue = new Queue(parts.storage, (gone) => {
+      for (const subject of new Set(gone.map(parts.subjectOf))) notify(() => subject?.update());
+    });
   }
-  /** Call `listener` after every attempt. The queue awaits it before it drops the call. */
+  /** Call `listener` after every attempt. The queue awaits it for a second at most before it drops the call. */
   onOutcome(listener) {
     this.#listeners.push(listener);
   }
   /** Return the present person's queued calls, oldest first. */
   async waiting() {
-    const unstored = [...this.#unstored];
-    const stored = await this.#storage.all();
-    const isStored = ({ given }) => stored.some((call) => isSos(call) && call.given.alert_id === given.alert_id);
-    const calls = [...stored, ...unstored.filter((call) => !isStored(call))];
-    const me = calls.length ? await this.#auth.owner() : null;
-    return calls.filter(({ person }) => me && person === me);
+    await this.queue.load();
+    return this.queue.size ? this.queue.all(await this.#parts.auth.knownOwner()).map((call) => ({ ...call })) : [];
   }
   /** Store a call, and send it in the background. The fields of `context` are stored with it, but not sent. */
   async add(name, given, context = {}) {
-    await this.#editing(async () => this.#storage.put(await this.#newCall(name, given, context)));
-    this.wake();
+    const timed = this.#timed(name, given);
+    await this.enqueue({ ...context, name, given: timed, person: await this.#parts.auth.requireOwner() });
   }
   /** Try to send everything now. Resolves to whether nothing is left. */
   async flush() {
-    let isDone = false;
-    try {
-      for (const drain of this.#drains) {
-        if (!await drain()) return false;
-      }
-      isDone = true;
-      return true;
-    } finally {
-      if (!isDone) this.#retryLater();
-    }
+    const { auth, values } = this.#parts;
+    clearTimeout(this.#start);
+    this.#retryLater(this.queue.size > 0);
+    await this.queue.load();
+    const storing = Promise.all([this.queue.catchUp(), values.catchUp()]);
+    if (this.queue.size > (await this.#own()).length) await within(RETRY_MS, auth.token()).catch(() => null);
+    const isDone = await this.#sendAll();
+    await storing;
+    return isDone;
   }
   /** Send an SOS at once, while it is being stored. `attempt` is the result of the first attempt, after which the queue takes over. */
   async sendSos(given, context = {}) {
-    const call = await this.#newCall("raise_sos", given, context);
-    this.#unstored.add(call);
-    const storing = this.#editing(async () => {
-      call.id = await this.#storage.put(call);
-      this.#unstored.delete(call);
-      const isOutdated2 = (other) => ALL_CLEARS.includes(other.name) && (other.subject ?? call.subject) === call.subject;
-      const outdated = (await this.waiting()).filter(isOutdated2);
-      for (const { name, given: given2 } of outdated.filter(({ given: given3 }) => given3.code && given3.alert_id)) {
-        await this.#storage.put(await this.#newCall(name, { ...given2, news: 0 }, {}));
-      }
-      await this.#drop(outdated);
-    }).catch(() => null);
-    const second = setTimeout(() => this.wake(), RETRY_MS);
-    const attempt = this.#send(call, [call]).then(({ answer, error, isFinal }) => {
-      clearTimeout(second);
-      if (isFinal) this.wake();
-      else this.#retryLater();
-      return error ? Promise.reject(error) : answer;
-    });
-    attempt.catch(() => null);
-    await storing;
-    return { attempt };
+    const timed = this.#timed("raise_sos", given);
+    return this.#press({ ...context, name: "raise_sos", given: timed, person: await this.#parts.auth.requireOwner() });
   }
   /** Replace a queued SOS by its cancellation, because the server may have it. This bypasses a cancel code, so check that she has none. */
-  async withdrawSos(alert_id, said_at) {
-    await this.#editing(async () => {
-      await this.#storage.put(await this.#newCall("cancel_sos", { alert_id, ...said_at && { said_at } }, {}));
-      await this.#drop((await this.waiting()).filter((call) => isSos(call) && call.given.alert_id === alert_id));
-    });
-    this.wake();
+  async withdrawSos(alert_id, said_at = this.#parts.time()) {
+    const person = await this.#parts.auth.requireOwner();
+    await this.queue.load();
+    const presses = this.queue.actions(person).filter((call) => isSos(call) && call.given.alert_id === alert_id);
+    await Promise.all([this.enqueue({ name: "cancel_sos", given: { alert_id, said_at }, person }), this.queue.remove(presses)]);
   }
   /** Change the arguments of the queued calls that match, for example to add a position to an SOS. */
-  amend(matches, changes) {
-    return this.#editing(async () => {
-      for (const call of (await this.waiting()).filter(matches)) {
-        call.given = { ...call.given, ...changes };
-        if (call.id !== void 0) await this.#storage.put(call);
-      }
-    });
+  async amend(matches, changes) {
+    await this.queue.load();
+    await Promise.all((await this.#own()).filter(matches).map((call) => this.#change(call, changes)));
+  }
+  /** @internal Queue a call whose person is known. */
+  async enqueue(made) {
+    const [given, key] = [JSON.parse(JSON.stringify(made.given)), keyFor(made.name, made.given)];
+    const call = { ...made, given, ...key && { key } };
+    if (isSos(call)) {
+      await this.#press(call);
+      return;
+    }
+    await this.queue.add(call);
+    if (this.#isOffline && isPositions(call)) this.#retryLater(true);
+    else this.#sendSoon();
   }
   /** @internal Flush in the background. */
   wake() {
@@ -809,56 +1247,179 @@ var Outbox = class {
     this.isClosed = true;
     clearTimeout(this.#timer);
   }
-  #retryLater() {
-    if (this.isClosed) return;
+  /** Add the time of the tap to the calls that mean something else when they arrive late. */
+  #timed(name, given = {}) {
+    const field = ALL_CLEARS.includes(name) ? "said_at" : { raise_sos: "raised_at", end_journey: "ended_at" }[name];
+    const id = name === "raise_sos" && { alert_id: given.alert_id ?? newId() };
+    return field ? { ...given, ...id, [field]: given[field] ?? this.#parts.time() } : given;
+  }
+  async #press(call) {
+    const storing = [this.queue.add(call), this.#withdrawAllClears(call)];
+    const sending = this.#send({ call, parts: [call] });
+    this.#firstAttempt = within(RETRY_MS, sending);
+    this.#retryLater(true);
+    const attempt = sending.then(({ answer, error, isFinal }) => {
+      if (isFinal) this.#sendSoon();
+      return answer ? answer : Promise.reject(error);
+    });
+    attempt.catch(() => null);
+    await Promise.all(storing);
+    return { attempt };
+  }
+  /** An SOS may join the earlier alert, and an all-clear that arrived afterwards would end both. */
+  #withdrawAllClears({ person, subject }) {
+    const outdated = this.queue.actions(person).filter((other) => isAllClear(other) && (other.subject ?? subject) === subject);
+    const codes = outdated.filter(({ given }) => given.code && (given.alert_id || given.said_at));
+    const kept = codes.map(({ name, given }) => ({ name, person, key: newId(), given: given.alert_id ? { ...given, news: 0 } : given }));
+    return Promise.all([...kept.map((call) => this.queue.add(call)), this.queue.remove(outdated)]);
+  }
+  #change(call, changes) {
+    call.given = { ...call.given, ...changes };
+    return this.queue.store(call);
+  }
+  async #own() {
+    return this.queue.size ? this.queue.all(await this.#parts.auth.knownOwner()) : [];
+  }
+  /** Flush again soon. An idle client only looks for what another has left, and does not keep Node.js running for that. */
+  #retryLater(hasWork) {
+    if (this.isClosed || !(hasWork || this.#timer || this.#parts.isShared)) return;
     this.#timer ??= setTimeout(() => {
       this.#timer = void 0;
       this.wake();
     }, RETRY_MS);
+    this.#timer[hasWork ? "ref" : "unref"]?.();
   }
-  async #newCall(name, given, context) {
-    const person = await this.#auth.owner();
-    if (!person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
-    const key = keyFor(name, given);
-    return { ...context, name, given, person, ...key && { key } };
+  #sendSoon() {
+    this.#retryLater(true);
+    if (!this.isClosed) this.#sendAll().catch(() => null);
   }
-  /**
-   * Send the calls of one priority in order, and resolve to whether the next priority may follow, or after the last whether none is left.
-   *
-   * Positions that fail hold up no other call. An overloaded server refuses them first, and it would alert the contacts of a walker who is
-   * home if the end of her walk waited for them.
-   */
-  async #drain(priority) {
-    const postponed = /* @__PURE__ */ new Set();
-    for (; ; ) {
-      const all = await this.waiting();
-      const waiting = all.length && !await this.#auth.userId() ? all.filter(({ name }) => EMERGENCY_CALLS.includes(name)) : all;
-      if (waiting.some((call) => priorityOf(call) < priority)) return false;
-      const first = waiting.find((call) => priorityOf(call) === priority && !postponed.has(batchOf(call)));
-      if (!first) return priority < LOCKS.length - 1 || !all.length;
-      const maySend = isSos(first) || Date.now() >= (this.#limitedUntil.get(first.name) ?? 0);
-      if (maySend && (await this.#send(...batched(first, waiting))).isFinal) continue;
-      if (!BATCHES[first.name]) return false;
-      postponed.add(batchOf(first));
+  async #sendAll() {
+    if (!this.queue.isLoaded) await this.queue.load();
+    const running = [];
+    for (const drain of this.#drains) {
+      running.unshift(drain());
+      if (await within(RETRY_MS, running[0]) === false) break;
     }
+    await Promise.all(running);
+    const hasWork = (await this.#own()).length > 0;
+    this.#retryLater(hasWork);
+    return this.queue.isLoaded && !hasWork;
   }
-  async #send(call, parts) {
-    const outcome = await this.#calls.call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }).then(
+  /** Try each call of a lane once, and resolve to whether the next lane may follow. */
+  async #drain(lane) {
+    const failed = /* @__PURE__ */ new Set();
+    const next = async () => this.#order.next(lane, await this.#sendable(lane), failed);
+    const run = async () => {
+      for (let batch = await next(); batch; batch = await next()) {
+        if (!(await this.#send(batch)).isFinal) failed.add(groupOf(batch.call));
+      }
+    };
+    if (lane === "sos") {
+      await this.#firstAttempt;
+      await run();
+      return !(failed.size && this.#isOffline);
+    }
+    const { storage } = this.#parts;
+    if (!storage.lock) await run();
+    else if (await next())
+      await locked(storage, lane === "watch" ? "outbox" : `outbox-${lane}`, LOCK_MS2, () => this.queue.load().then(run));
+    return true;
+  }
+  async #sendable(lane) {
+    if (!this.queue.size) return [];
+    const person = await this.#parts.auth.knownOwner();
+    const isSignedIn = await this.#parts.auth.isSignedIn(person);
+    const waiting = lane === "sos" || lane === "answers" ? this.queue.actions(person) : this.queue.all(person);
+    return isSignedIn ? waiting : waiting.filter(({ name }) => EMERGENCY_CALLS.includes(name));
+  }
+  async #send(batch) {
+    const { call, parts, split } = batch;
+    const began = Date.now();
+    const outcome = await this.#parts.calls.call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }, call.person).then(
       (answer) => ({ call, answer, isFinal: true }),
-      (error) => ({ call, error, isFinal: isRefusal(call, error) })
+      (error2) => ({ call, error: error2, isFinal: isRefusal(call, error2) })
     );
-    if (outcome.error instanceof SafeRouteError && outcome.error.status === 429) {
-      this.#limitedUntil.set(call.name, Date.now() + (outcome.error.retryAfter ?? 0) * 1e3);
-    }
-    await Promise.all(this.#listeners.map((listener) => (async () => listener(outcome))().catch(console.error)));
-    if (outcome.isFinal) {
-      await this.#editing(() => this.#drop(parts));
-      await this.onDropped(call);
+    const { error, isFinal } = outcome;
+    this.#isOffline = !isFinal && !(error instanceof SafeRouteError && error.status);
+    const tookMs = Date.now() - began;
+    const subject = isFinal ? this.#parts.subjectOf(call) : void 0;
+    const heard = Promise.all(this.#listeners.map((listener) => notify(() => listener({ ...outcome, call: { ...call } }))));
+    await Promise.all([notify(() => subject?.settle(outcome)), within(LISTENER_MS, heard)]);
+    this.#order.note(batch, isFinal, error, tookMs);
+    if (isFinal) {
+      const obsolete = error ? [] : this.queue.actions(call.person).filter((other) => isEndedBy(other, call));
+      await Promise.all([this.queue.remove([...parts, ...obsolete]), split && this.#change(split.call, { points: split.points })]);
+      await notify(() => subject?.update());
     }
     return outcome;
   }
-  async #drop(calls) {
-    await Promise.all(calls.map((call) => call.id === void 0 ? this.#unstored.delete(call) : this.#storage.drop(call.id)));
+};
+
+// clients/typescript/values.ts
+var READ_MS = 500;
+function isIntact2(key, value) {
+  if (key === "session") return typeof value.access === "string";
+  if (key.startsWith("current-")) return typeof value.subject === "string";
+  return typeof value === "string" || !["ended-session", "token-owner", "device"].includes(key);
+}
+var Values = class {
+  #storage;
+  #known = /* @__PURE__ */ new Map();
+  #unstored = /* @__PURE__ */ new Set();
+  /** How often each key was written, so that a slow read cannot undo a write. */
+  #writes = /* @__PURE__ */ new Map();
+  #reading = guard();
+  #writing = guard();
+  constructor(storage) {
+    this.#storage = storage;
+  }
+  /** Return a value. Throws if the storage fails, and the value was never read. */
+  async read(key) {
+    const value = await this.peek(key);
+    if (this.#known.has(key)) return value;
+    if (!await this.#load(key, FIRST_READ_MS)) throw storageError();
+    return this.#known.get(key);
+  }
+  /** Return a value, or soon the last one known. */
+  async peek(key) {
+    const isLoaded = await this.#load(key, READ_MS);
+    if (key === "session" && (!isLoaded || this.#unstored.has(key))) this.#useSpare();
+    return this.#known.get(key);
+  }
+  /** Set a value, or remove it if it is undefined. Resolves to whether that is stored. */
+  write(key, value) {
+    const number = (this.#writes.get(key) ?? 0) + 1;
+    this.#writes.set(key, number);
+    this.#known.set(key, value);
+    this.#unstored.add(key);
+    return this.#writing(async () => {
+      await (value === void 0 ? this.#storage.remove(key) : this.#storage.write(key, value));
+      if (this.#writes.get(key) === number) this.#unstored.delete(key);
+    }, WRITE_MS);
+  }
+  /** Store what the storage has refused earlier. */
+  async catchUp() {
+    await Promise.all([...this.#unstored].map((key) => this.write(key, this.#known.get(key))));
+  }
+  async #load(key, limitMs) {
+    if (this.#unstored.has(key)) return true;
+    const writes = this.#writes.get(key);
+    return this.#reading(async () => {
+      const value = await this.#storage.read(key) ?? void 0;
+      if (value !== void 0 && !isIntact2(key, value)) throw storageError();
+      if (this.#writes.get(key) === writes) this.#known.set(key, value);
+    }, limitMs);
+  }
+  /** The spare token serves a page that could never read its session, and tells if another tab has changed the account. */
+  #useSpare() {
+    const spare = this.#storage.spareToken?.();
+    if (spare === null) {
+      this.#known.set("session", void 0);
+      this.#known.set("ended-session", this.#known.get("ended-session") ?? "");
+    } else if (spare && spare.person !== this.#known.get("session")?.person) {
+      this.#unstored.delete("session");
+      this.#known.set("session", { ...spare, refresh: "", ends: Infinity });
+    }
   }
 };
 
@@ -876,8 +1437,8 @@ var Walk = class extends Tracked {
   start(trip, checks) {
     const { id: journey_id, api } = this;
     return this.update(async () => {
-      await api.outbox.add("start_journey", { started_at: api.time(), ...trip, journey_id }, { subject: journey_id });
-      await api.outbox.add("watch_journey", { ...checks, journey_id }, { subject: journey_id });
+      await this.enqueue("start_journey", { started_at: api.time(), ...trip, journey_id });
+      await this.enqueue("watch_journey", { ...checks, journey_id });
     });
   }
   /** Replace all the checks of the watch. */
@@ -920,7 +1481,8 @@ var Walk = class extends Tracked {
     return stored?.subject === this.id;
   }
   #end(arrived, code) {
-    return this.queue("end_journey", () => ({ journey_id: this.id, ended_at: this.api.time(), arrived, ...code && { code } }));
+    const ended_at = this.api.time();
+    return this.queue("end_journey", () => ({ journey_id: this.id, ended_at, arrived, ...code && { code } }));
   }
   async #show(asked) {
     const status = await asked;
@@ -931,28 +1493,40 @@ var Walk = class extends Tracked {
 
 // clients/typescript/client.ts
 var FRESH_MS = 3e4;
-var timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
+function timeZone() {
+  try {
+    return Intl.DateTimeFormat().resolvedOptions().timeZone;
+  } catch {
+    return null;
+  }
+}
 var SafeRoute = class {
   auth;
   outbox;
   #http;
   #calls;
-  #storage;
+  #values;
   #subjects = /* @__PURE__ */ new Map();
   #closing = new AbortController();
   constructor(url, options = {}) {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === void 0;
-    this.#storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
-    this.#http.keepClockIn(this.#storage);
+    const storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
+    this.#values = new Values(storage);
+    this.#http.keepClockIn(this.#values);
     const wake = () => this.outbox.wake();
-    this.auth = new Auth(this.#http, this.#storage, options.token, wake);
+    this.auth = new Auth(this.#http, storage, this.#values, options.token, wake);
     this.#calls = new Calls(this.#http, this.auth);
-    this.outbox = new Outbox(this.#storage, this.auth, this.#calls);
-    this.outbox.onOutcome((outcome) => outcome.isFinal && this.#subjectOf(outcome.call)?.settle(outcome));
-    this.outbox.onDropped = (call) => this.#subjectOf(call)?.update();
+    this.outbox = new Outbox({
+      storage,
+      values: this.#values,
+      auth: this.auth,
+      calls: this.#calls,
+      isShared: hasDatabase || options.storage !== void 0,
+      time: () => this.time(),
+      subjectOf: (call) => this.#subjectOf(call)
+    });
     globalThis.addEventListener?.("online", wake, { signal: this.#closing.signal });
-    setTimeout(wake);
   }
   /** Call a function now, as `call("safe_routes", {...})`. Throws SafeRouteError. */
   call(name, given, options = {}) {
@@ -960,33 +1534,50 @@ var SafeRoute = class {
   }
   /** Start a walk and its watch. Resolves as soon as both calls are stored. */
   async startWalk(trip, checks = {}) {
-    const saved = { subject: newId(), person: await this.auth.owner() };
-    if (saved.person) await this.#storage.write("current-walk", saved);
+    const saved = { subject: newId(), person: await this.auth.requireOwner() };
+    await this.#values.write("current-walk", saved);
     const walk = this.#walk(saved);
     await walk.start({ time_zone: timeZone(), ...trip }, checks);
     return walk;
   }
+  /** Take over a watched walk from another device, which should then stop sending. This needs a network. */
+  async continueWalk(journey_id) {
+    const person = await this.auth.requireOwner();
+    const device_id = await this.#values.peek("device") ?? newId();
+    await this.#values.write("device", device_id);
+    const status = await this.#calls.call("continue_walk", { journey_id, device_id }, {}, person);
+    const saved = { subject: journey_id, person, status };
+    await this.#values.write("current-walk", saved);
+    const walk = this.#walk(saved);
+    await walk.update();
+    return walk;
+  }
   /** Call for help. Resolves as soon as the SOS is stored and on its way. */
   async sos(given = {}) {
-    const alert = this.#ownAlert(await this.auth.owner());
+    const pressedAt = Date.now();
+    const person = await this.auth.requireOwner();
+    const raised_at = this.time((pressedAt - Date.now()) / 1e3);
+    const alert = this.#ownAlert(person);
     const usable = Object.entries(given ?? {}).filter(
       ([, value]) => value instanceof Date || /^(string|number|boolean)$/.test(typeof value)
     );
     const sos = Object.fromEntries(usable);
-    await alert.press({ time_zone: timeZone(), ...sos.lon === void 0 && await this.#waitingPosition(), ...sos });
+    await alert.press({ raised_at, time_zone: timeZone(), ...sos.lon === void 0 && this.#waitingPosition(person), ...sos });
     return alert;
   }
   /** Return the walk that was last started here, unless it is known to have ended. */
   async currentWalk() {
-    const saved = await this.#storage.read("current-walk");
+    const saved = await this.#values.read("current-walk");
     if (!saved || saved.person !== await this.auth.owner()) return null;
     const walk = this.#walk(saved);
+    await this.outbox.queue.load();
     await walk.update();
     return walk.state === "ended" ? null : walk;
   }
   /** Return the alert that was last raised here, unless it is known to have ended. */
   async currentAlert() {
     const alert = this.#ownAlert(await this.auth.owner());
+    await this.outbox.queue.load();
     await alert.update();
     return alert.id && (alert.state === "waiting" || !alert.status?.ended_at) ? alert : null;
   }
@@ -994,7 +1585,7 @@ var SafeRoute = class {
   async alert(alert_id) {
     const status = await this.call("alert_status", { alert_id });
     const saved = { subject: newId(), person: await this.auth.owner(), status };
-    return this.#known(saved.subject, () => new Alert(this, this.#storage, "current-alert", saved));
+    return this.#known(saved.subject, () => new Alert(this, this.#values, "current-alert", saved));
   }
   /** Yield the live messages of `journey:<id>`, or by default the person's own alerts and warnings. */
   async *live(topic, options = {}) {
@@ -1014,8 +1605,8 @@ var SafeRoute = class {
     this.#closing.abort();
   }
   /** Return her present position if it is still in the queue, where an SOS would overtake it. */
-  async #waitingPosition() {
-    const waiting = await this.outbox.waiting().catch(() => []);
+  #waitingPosition(person) {
+    const waiting = this.outbox.queue.all(person);
     const last = waiting.flatMap(({ given }) => given.points ?? []).at(-1);
     const isFresh = last && this.now() - Date.parse(last.recorded_at) < FRESH_MS;
     return isFresh ? { lon: last.lon, lat: last.lat, accuracy_m: last.accuracy_m ?? null } : {};
@@ -1025,11 +1616,11 @@ var SafeRoute = class {
     return this.#subjects.get(subject);
   }
   #walk(saved) {
-    return this.#known(saved.subject, () => new Walk(this, this.#storage, "current-walk", saved));
+    return this.#known(saved.subject, () => new Walk(this, this.#values, "current-walk", saved));
   }
   #ownAlert(person) {
     const subject = ownAlert(person);
-    return this.#known(subject, () => new Alert(this, this.#storage, "current-alert", { subject, person }));
+    return this.#known(subject, () => new Alert(this, this.#values, "current-alert", { subject, person }));
   }
   /** Return the object that made a call, perhaps before a restart. */
   #subjectOf({ subject, person, given }) {
@@ -1038,10 +1629,77 @@ var SafeRoute = class {
     return subject === given.journey_id ? this.#walk({ subject, person }) : this.#subjects.get(subject);
   }
 };
+
+// clients/typescript/key-value.ts
+var PARALLEL_READS = 50;
+function intact(text, parse) {
+  try {
+    return text ? parse(text) : void 0;
+  } catch {
+    return void 0;
+  }
+}
+function keyValueStorage(store, name = "saferoute") {
+  const [values, calls] = [`${name}.value.`, `${name}.call.`];
+  const inOrder = mutex(1e4);
+  let positions = /* @__PURE__ */ new Map();
+  let lastId = 0;
+  let opening;
+  async function takeOverText() {
+    const old = intact(await store.getItem(name), parseContents);
+    if (!old) return;
+    for (const [key, value] of Object.entries(old.values)) {
+      if (!await store.getItem(values + key)) await store.setItem(values + key, JSON.stringify(value));
+    }
+    for (const [id, call] of Object.entries(old.calls)) await store.setItem(calls + id, JSON.stringify(call));
+    await store.removeItem(name);
+  }
+  function open3() {
+    opening ??= takeOverText().catch((error) => {
+      opening = void 0;
+      throw error;
+    });
+    return opening;
+  }
+  async function readCall(key) {
+    const call = intact(await store.getItem(key), JSON.parse);
+    return call?.given ? { ...call, id: Number(key.slice(calls.length)) } : void 0;
+  }
+  return {
+    // A value is also found in the old text, so that an SOS waits neither for the copying nor for the room that it needs.
+    async read(key) {
+      const old = intact(await store.getItem(name), parseContents);
+      const text = await store.getItem(values + key);
+      return text === null ? old?.values[key] : JSON.parse(text);
+    },
+    write: (key, value) => inOrder(() => open3().then(() => store.setItem(values + key, JSON.stringify(value)))),
+    remove: (key) => inOrder(() => open3().then(() => store.removeItem(values + key))),
+    async put(call) {
+      lastId = nextNumber(lastId);
+      const id = call.id ?? lastId;
+      await store.setItem(calls + id, JSON.stringify(call));
+      positions.delete(calls + id);
+      return id;
+    },
+    async all() {
+      await open3();
+      const keys = (await store.getAllKeys()).filter((key) => key.startsWith(calls));
+      const found = new Map(keys.map((key) => [key, positions.get(key)]));
+      const unread = keys.filter((key) => !found.get(key));
+      while (unread.length) await Promise.all(unread.splice(-PARALLEL_READS).map(async (key) => found.set(key, await readCall(key))));
+      const all = [...found.values()].filter((call) => call !== void 0);
+      positions = new Map(all.filter(({ given }) => given.points?.length === 1).map((call) => [calls + call.id, call]));
+      return all.sort((a, b) => Number(a.id) - Number(b.id));
+    },
+    drop: (id) => open3().then(() => store.removeItem(calls + id))
+  };
+}
 export {
   SafeRoute,
   SafeRouteError,
+  Values,
   browserStorage,
+  keyValueStorage,
   memoryStorage,
   textStorage
 };

@@ -24,6 +24,7 @@ from saferoute_client.messages import (
 )
 from saferoute_client.outbox import Outcome
 from saferoute_client.storage import FileStorage, QueuedCall, Storage
+from saferoute_client.sync import SyncSafeRoute
 from saferoute_client.walk import Walk
 
 __all__ = [
@@ -43,6 +44,7 @@ __all__ = [
     "Snapshot",
     "State",
     "Storage",
+    "SyncSafeRoute",
     "TrackedAlert",
     "Walk",
     "watch_events",

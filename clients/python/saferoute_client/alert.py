@@ -51,15 +51,16 @@ class TrackedAlert(Tracked[Status]):
         known = [self.status or {}, *(call["given"] for call in self._queued())]
         return any(each.get("silent") for each in known)
 
-    async def press(self, sos: Sos) -> None:
+    def press(self, sos: Sos) -> None:
         """Queue an SOS. Only the client calls this."""
         if self.status and self.status["ended_at"]:
             self._saved["status"] = None
         counted = self._news() + 1
         position = self._waiting_position() if sos.get("lon") is None else {}
-        given = {"raised_at": self._parts.http.now(), **sos, **position, "alert_id": uuid4()}
-        await self._queue(SOS, given)
-        self._save(counted=counted)
+        given = {**sos, **position, "alert_id": uuid4()}
+        self._parts.outbox.enqueue(self._saved["person"], SOS, given, self._subject)
+        self._save(counted=counted, error=None)
+        self.announce()
 
     async def record(self, **fix: Unpack[Fix]) -> None:
         """Send a position to her contacts. During a walk, `walk.record` does that too."""
@@ -67,11 +68,11 @@ class TrackedAlert(Tracked[Status]):
 
     async def cancel(self, code: str | None = None) -> None:
         """Say that it was a false alarm."""
-        await self._answer("cancel_sos", code=code, said_at=self._parts.http.now())
+        await self._answer("cancel_sos", code=code, said_at=self._tapped_at())
 
     async def resolve(self, code: str | None = None) -> None:
         """Say that the walker is safe."""
-        await self._answer("resolve_alert", code=code, said_at=self._parts.http.now())
+        await self._answer("resolve_alert", code=code, said_at=self._tapped_at())
 
     async def acknowledge(self) -> None:
         """Say, as a contact, that you will help."""
@@ -94,11 +95,16 @@ class TrackedAlert(Tracked[Status]):
     def _waiting_position(self) -> dict[str, Any]:
         """Return her present position if it is still in the queue, where an SOS overtakes it."""
         with contextlib.suppress(AttributeError, LookupError, TypeError, ValueError):
-            waiting = self._parts.outbox.waiting()
+            waiting = [each.call for each in self._parts.queue.all(self._saved["person"])]
             last = [point for call in waiting for point in call["given"].get("points", ())][-1]
             if self._parts.http.now() - datetime.fromisoformat(last["recorded_at"]) < _FRESH:
                 return {name: last.get(name) for name in ("lon", "lat", "accuracy_m")}
         return {}
+
+    def _tapped_at(self) -> datetime:
+        """Return the time. Her tap follows the alert that she sees, even if this clock is slow."""
+        now = self._parts.http.now()
+        return max(now, _order(self.status)[0] + timedelta(milliseconds=1)) if self.status else now
 
     def _presses(self) -> list[str]:
         """Return the ids of the presses of SOS that the server has not confirmed."""

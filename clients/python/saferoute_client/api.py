@@ -2,7 +2,8 @@
 
 import asyncio
 import contextlib
-from collections.abc import AsyncGenerator
+import logging
+from collections.abc import AsyncGenerator, Callable
 from datetime import datetime, timedelta
 from typing import Self, Unpack
 from uuid import uuid4
@@ -11,21 +12,28 @@ import httpx
 
 from saferoute_client.alert import TrackedAlert, own_alert
 from saferoute_client.auth import REFUSED_TOKEN, Auth
-from saferoute_client.calls import Calls
+from saferoute_client.calls import SOS, Calls
 from saferoute_client.client import Token, pause
 from saferoute_client.cursors import Cursor
 from saferoute_client.errors import RefusedError, SafeRouteError
 from saferoute_client.events import watch_events
 from saferoute_client.functions import Functions
+from saferoute_client.guard import Guard
 from saferoute_client.messages import Message
 from saferoute_client.outbox import Outbox, Outcome
+from saferoute_client.queue import Queue
 from saferoute_client.schemas import Checks, Sos, Trip
 from saferoute_client.storage import FileStorage, QueuedCall, Storage
 from saferoute_client.tracked import Parts
 from saferoute_client.transport import Http
+from saferoute_client.values import Values
 from saferoute_client.walk import Walk
 
 _LAST_ATTEMPT_S = 3
+SOS_S = 10
+"""How long an SOS is tried before the client raises, if nothing else will send it."""
+
+logger = logging.getLogger("saferoute.client")
 
 
 class SafeRoute(Functions):
@@ -46,18 +54,28 @@ class SafeRoute(Functions):
         `token` is an access token from elsewhere, or an async function that gives the newest one.
         It replaces `auth.sign_in`. `timeout_s` limits each attempt.
         """
-        self._storage = FileStorage(":memory:") if storage is None else storage
-        self._http = Http(url, self._storage, api_key, timeout_s, transport)
-        self.auth: Auth = Auth(self._http, self._storage, token, lambda: self.outbox.wake())
+        self._guard = Guard(is_inline=storage is None)
+        storage = FileStorage(":memory:") if storage is None else storage
+        self._values, self._queue = Values(storage, self._guard), Queue(storage, self._guard)
+        self._http = Http(url, self._values, api_key, timeout_s, transport)
+        self.auth: Auth = Auth(self._http, self._values, token, lambda: self.outbox.wake())
         self._calls = Calls(self._http, self.auth)
-        self.outbox: Outbox = Outbox(self._storage, self.auth, self._calls, self._announce)
+        self._queue.load()
+        self.outbox: Outbox = Outbox(
+            self._queue, self._values, self.auth, self._calls, self.now, self._announce
+        )
         self.outbox.on_outcome(self._settle)
-        self._parts = Parts(self._http, self._storage, self.auth, self._calls, self.outbox)
+        self._parts = Parts(
+            self._http, self._values, self._queue, self.auth, self._calls, self.outbox
+        )
+        self._is_entered = False
+        self._last_sos: Outcome | None = None
         self._walks: dict[str, Walk] = {}
         self._alerts: dict[str, TrackedAlert] = {}
 
     async def __aenter__(self) -> Self:
         """Resume sending what an earlier run has left in the queue."""
+        self._is_entered = True
         self.outbox.wake()
         return self
 
@@ -65,48 +83,71 @@ class SafeRoute(Functions):
         await self.close()
 
     async def close(self) -> None:
-        """Give the queue a last, brief attempt, and stop. What is left stays in the storage."""
+        """Try to send the queue for a few seconds, and stop. What is left stays in the storage.
+
+        Raises SafeRouteError if that gives up an SOS, or if the server has refused the last one.
+        """
+        if self.outbox.is_closed:
+            await self._http.close()
+            return
         try:
-            if not self.outbox.is_closed:
-                with contextlib.suppress(TimeoutError):
-                    await asyncio.wait_for(self.outbox.flush(), _LAST_ATTEMPT_S)
+            person = self.auth.owner()
+            await self._insist(lambda: not self._queue.all(person))
+            if self._guard.is_stuck:
+                await asyncio.to_thread(self._guard.await_late_work)
         finally:
             await self.outbox.close()
             await self.auth.close()
-            await self._http.client.aclose()
+            await self._http.close()
+            self._log_waiting_sos()
+        self._check_sos(is_unsent=self._queue.would_lose_sos())
 
     async def start_walk(self, trip: Trip, **checks: Unpack[Checks]) -> Walk:
         """Start a walk and its watch. Return as soon as both calls are stored."""
-        await self.auth.require_owner()
-        walk = self._walk(str(uuid4()))
+        walk = self._walk(str(uuid4()), await self.auth.require_owner())
         await walk.start(trip, checks)
         return walk
 
+    async def continue_walk(self, journey_id: str) -> Walk:
+        """Take over a watched walk from another device. This needs a network."""
+        walk = self._walk(str(journey_id), await self.auth.require_owner())
+        await walk.take_over()
+        return walk
+
     async def sos(self, **given: Unpack[Sos]) -> TrackedAlert:
-        """Call for help. Return as soon as the SOS is stored."""
-        await self.auth.require_owner()
-        alert = self._own_alert()
-        await alert.press(given)
+        """Call for help. Within `async with`, return as soon as the SOS is queued.
+
+        Elsewhere the program may end at any moment, so this tries as long as `close` would, and
+        raises in the same cases. The SOS then stays queued.
+        """
+        given["raised_at"] = given.get("raised_at") or self.time()
+        person = await self.auth.require_owner()
+        alert = self._own_alert(person)
+        alert.press(given)
+        if not self._is_entered:
+            await self._await_sos(person)
         return alert
 
     def current_walk(self) -> Walk | None:
         """Return the walk that was last started here, unless it is known to have ended."""
-        saved = self._storage.read(Walk.SLOT)
+        saved = self._values.read(Walk.SLOT)
         if not saved or saved["person"] != self.auth.owner():
             return None
-        walk = self._walk(saved["subject"])
+        walk = self._walk(saved["subject"], saved["person"])
         return None if walk.state == "ended" else walk
 
     def current_alert(self) -> TrackedAlert | None:
         """Return the alert that was last raised here, unless it is known to have ended."""
-        alert = self._own_alert()
+        alert = self._own_alert(self.auth.owner())
         has_ended = alert.state != "waiting" and alert.status and alert.status["ended_at"]
         return alert if alert.id and not has_ended else None
 
     async def alert(self, alert_id: str) -> TrackedAlert:
         """Fetch an alert that began elsewhere: a watch's alarm, or a friend's alert."""
         subject, status = str(uuid4()), await self.call("alert_status", {"alert_id": alert_id})
-        return self._alerts.setdefault(subject, TrackedAlert(self._parts, subject, status))
+        return self._alerts.setdefault(
+            subject, TrackedAlert(self._parts, subject, self.auth.owner(), status)
+        )
 
     async def live(
         self, topic: str | None = None, *, since: int | None = None
@@ -148,26 +189,56 @@ class SafeRoute(Functions):
         """Return the server's time after so many seconds, for arguments such as `expected_at`."""
         return (self.now() + timedelta(seconds=seconds)).isoformat()
 
-    def _walk(self, subject: str) -> Walk:
+    async def _await_sos(self, person: str) -> None:
+        await self._insist(lambda: not self._has_sos(person))
+        self._log_waiting_sos()
+        self._check_sos(is_unsent=self._has_sos(person) and self._queue.would_lose_sos())
+
+    async def _insist(self, is_done: Callable[[], bool]) -> None:
+        """Try for a few seconds, and longer for an SOS that is only in memory."""
+        await self.outbox.insist(is_done, _LAST_ATTEMPT_S)
+        await self.outbox.insist(
+            lambda: is_done() or not self._queue.would_lose_sos(), SOS_S - _LAST_ATTEMPT_S
+        )
+
+    def _log_waiting_sos(self) -> None:
+        if self._has_sos(self.auth.owner()):
+            logger.error("[client.sos_unconfirmed] An SOS is unconfirmed. Get help in another way.")
+
+    def _has_sos(self, person: str | None) -> bool:
+        return any(entry.name == SOS for entry in self._queue.actions(person))
+
+    def _check_sos(self, *, is_unsent: bool) -> None:
+        """Raise if an SOS is unsent, or if the last one was refused."""
+        last, self._last_sos = self._last_sos, None
+        if is_unsent:
+            message = "The server has not confirmed the SOS. Get help in another way."
+            raise SafeRouteError(0, "", message) from (last.error if last else None)
+        if last and last.is_final and last.error:
+            raise last.error
+
+    def _walk(self, subject: str, person: str) -> Walk:
         if subject not in self._walks:
-            self._walks[subject] = Walk(self._parts, subject)
+            self._walks[subject] = Walk(self._parts, subject, person)
         return self._walks[subject]
 
-    def _own_alert(self) -> TrackedAlert:
-        if (subject := own_alert(self.auth.owner())) not in self._alerts:
-            self._alerts[subject] = TrackedAlert(self._parts, subject)
+    def _own_alert(self, person: str | None) -> TrackedAlert:
+        if (subject := own_alert(person)) not in self._alerts:
+            self._alerts[subject] = TrackedAlert(self._parts, subject, person)
         return self._alerts[subject]
 
     def _subject_of(self, call: QueuedCall) -> Walk | TrackedAlert | None:
         """Return the object that made a call, perhaps before a restart."""
         if (subject := call["subject"]) is None:
             return None
-        if subject == own_alert(self.auth.owner()):
-            return self._own_alert()
+        if subject == own_alert(call["person"]):
+            return self._own_alert(call["person"])
         is_walk = subject == call["given"].get("journey_id")
-        return self._walk(subject) if is_walk else self._alerts.get(subject)
+        return self._walk(subject, call["person"]) if is_walk else self._alerts.get(subject)
 
     def _settle(self, outcome: Outcome) -> None:
+        if outcome.call["name"] == SOS:
+            self._last_sos = outcome
         if outcome.is_final and (subject := self._subject_of(outcome.call)):
             subject.settle(outcome)
 

@@ -2,44 +2,53 @@
 
 import asyncio
 import contextlib
-import json
 import time
-from base64 import urlsafe_b64decode
 from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
 from typing import Any, Unpack
 
 from saferoute_client.client import Token
 from saferoute_client.errors import SafeRouteError
+from saferoute_client.guard import FIRST_READ_S
+from saferoute_client.listeners import notify
+from saferoute_client.provider import Provider, subject_of
 from saferoute_client.schemas import CodesForm, SignInForm, SignUpForm, Tokens
-from saferoute_client.storage import Storage
 from saferoute_client.transport import Http, retrying
+from saferoute_client.values import Values
 
-REFUSED_TOKEN = ("PGRST301", "PGRST303", "SR041", "SR230")
+_ENDED = ("SR041", "SR230")
+REFUSED_TOKEN = ("PGRST301", "PGRST303", *_ENDED)
 """The errors after which a new token may help. A wrong password has status 401 too."""
 _SPARE_S = 60
 """A token is renewed this long before it expires."""
 
 
-def _subject_of(token: str | None) -> str | None:
-    """Return the subject of a JWT without verifying it, or None."""
-    try:
-        return str(json.loads(urlsafe_b64decode((token or "").split(".")[1] + "=="))["sub"])
-    except (ValueError, LookupError, TypeError):
-        return None
+@dataclass(slots=True)
+class Caller:
+    """The person whose tokens alone carry a call. If it is None, the first attempt sets it."""
+
+    person: str | None = None
 
 
 class Auth:
     """The session of one client."""
 
     def __init__(
-        self, http: Http, storage: Storage, given: Token | None, on_sign_in: Callable[[], None]
+        self, http: Http, values: Values, given: Token | None, on_sign_in: Callable[[], None]
     ) -> None:
         self._http = http
-        self._storage = storage
-        self._given = given
-        self._last_given = given if isinstance(given, str) else None
+        self._values = values
+        self._provider = None if given is None else Provider(given, values)
+        self._listeners: list[Callable[[str | None], object]] = []
+        self._last_access: str | None = None  # It carries an SOS if the storage is erased.
+        self._announced: str | None = None
         self._on_sign_in = on_sign_in
         self._renewal: asyncio.Task[None] | None = None
+        self.owner()  # Read the session now, because the storage may fail before an SOS.
+
+    def on_ended(self, listener: Callable[[str | None], object]) -> None:
+        """Call `listener` with the person's id when her session has ended without `sign_out`."""
+        self._listeners.append(listener)
 
     async def request_code(self, **form: Unpack[CodesForm]) -> Any:
         """Have a code sent to a phone number or an e-mail address."""
@@ -57,19 +66,31 @@ class Auth:
 
     def begin(self, tokens: Tokens) -> str:
         """Use the tokens that another call has returned, and return the person's id."""
-        self._storage.remove("ended-session")
-        self._keep(tokens)
+        if not self._keep(tokens):
+            # A full storage must not bring the last person back at the next start.
+            self._values.write("session", None)
+            self._keep(tokens)
+        self._values.write("ended-session", None)
         self._on_sign_in()
         return tokens["user_id"]
 
-    async def sign_out(self) -> None:
-        """Forget the session, the walk and the alert. Queued calls wait for her next sign-in."""
+    async def sign_out(self) -> bool:
+        """Forget the session, the walk and the alert, and return whether the storage has too.
+
+        Queued calls wait for her next sign-in.
+        """
         session = self._session()
-        for key in ("session", "ended-session", "current-walk", "current-alert"):
-            self._storage.remove(key)
+        if self._provider:
+            self._provider.forget()
+        # The empty token tells other clients that she has left, and the storage was not erased.
+        self._values.write("ended-session", "")
+        is_forgotten = self._values.write("session", None)
+        for key in ("current-walk", "current-alert"):
+            self._values.write(key, None)
         if session:
             with contextlib.suppress(SafeRouteError):  # The session also expires by itself.
                 await self._http.send("/auth/sign-out", {"refresh_token": session["refresh"]})
+        return is_forgotten
 
     async def request(self, method: str, path: str, body: object = None) -> Any:
         """Send any other request of `/auth`, once."""
@@ -79,32 +100,38 @@ class Auth:
 
     def user_id(self) -> str | None:
         """Return the id of the person who is signed in, or None."""
-        if self._given is None:
-            return self._session().get("person")
-        # After a restart without a network, the app's token function may give nothing.
-        known: str | None = self._storage.read("token-owner")
-        return _subject_of(self._last_given) if self._last_given else known
+        return self._provider.known_owner() if self._provider else self._session().get("person")
+
+    def is_signed_in(self, person: str | None) -> bool:
+        """Return whether this person has a session that is not known to have ended."""
+        has_ended = self._provider and self._announced and self._provider.last == self._announced
+        return self.user_id() == person and not has_ended
 
     def owner(self) -> str | None:
         """Return whose calls are queued. She can call for help after her session was ended."""
-        return self.user_id() or _subject_of(self._last_token())
+        return self.user_id() or subject_of(self._last_token())
+
+    async def ask_owner(self) -> str | None:
+        """Return the owner, after asking a token function."""
+        return await self._provider.owner() if self._provider else self.owner()
 
     async def require_owner(self) -> str:
-        """Return the owner, after asking a token function if need be. Raises SR001."""
-        if not self.owner():
-            await self.token()
-        if person := self.owner():
-            return person
-        raise SafeRouteError(401, "SR001", "Nobody is signed in.")
+        """Return the person to whom a new call belongs. Raises SafeRouteError if there is none."""
+        until = time.monotonic() + FIRST_READ_S
+        while not (person := await self.ask_owner()):
+            if self._provider or self._values.knows("session"):
+                raise SafeRouteError(401, "SR001", "Nobody is signed in.")
+            if time.monotonic() > until:
+                raise SafeRouteError(0, "", "The storage of this device cannot be read.")
+            await asyncio.sleep(0.25)
+        if self._provider:
+            self._provider.confirm(person)
+        return person
 
     async def token(self, refused: str | None = None) -> str | None:
         """Return an access token that is not the refused one, or None if nobody is signed in."""
-        if callable(self._given):
-            self._last_given = await self._given()
-            if self.user_id() != self._storage.read("token-owner"):
-                self._storage.write("token-owner", self.user_id())
-        if self._given is not None:
-            return self._last_given
+        if self._provider:
+            return await self._provider.token()
         session = self._session()
         if session and (session["access"] == refused or time.time() >= session["ends"]):
             if self._renewal is None or self._renewal.done():
@@ -117,40 +144,62 @@ class Auth:
         return self._session().get("access")
 
     async def authorized(
-        self, send: Callable[[str | None], Awaitable[Any]], *, is_sos: bool = False
+        self,
+        send: Callable[[str | None], Awaitable[Any]],
+        *,
+        is_sos: bool = False,
+        caller: Caller | None = None,
     ) -> Any:
         """Send with a token, and again with a new one if it is refused.
 
         An SOS does not wait for a renewal, because the server accepts an expired token for it.
         """
+        caller = caller or Caller()
+        if caller.person is None and (is_sos or not self._provider):
+            caller.person = await self.ask_owner()
+
+        async def send_as_caller(token: str | None) -> Any:
+            person = subject_of(token)
+            caller.person = caller.person or person
+            if person not in (None, caller.person):
+                raise SafeRouteError(
+                    401, "", "Somebody else has signed in since this call was made."
+                )
+            return await send(token)
+
         token = (is_sos and self._last_token()) or await self.token()
         try:
-            return await send(token)
+            try:
+                return await send_as_caller(token)
+            except SafeRouteError as error:
+                renewed = await self.token(token) if error.code in REFUSED_TOKEN else None
+                if renewed in (None, token):
+                    raise
+            return await send_as_caller(token := renewed)
         except SafeRouteError as error:
-            if error.code not in REFUSED_TOKEN or (renewed := await self.token(token)) in (
-                None,
-                token,
-            ):
-                raise
-        return await send(renewed)
+            if token and error.code in _ENDED:
+                self._end(token)
+            raise
 
     async def close(self) -> None:
         """Stop a running renewal. The next start can repeat it."""
-        if self._renewal is not None:
+        if self._provider:
+            self._provider.close()
+        if self._renewal is not None and not self._renewal.done():
             self._renewal.cancel()
             await asyncio.gather(self._renewal, return_exceptions=True)
 
     def _last_token(self) -> str | None:
-        if self._given is not None:
-            return self._last_given
-        token: str | None = self._session().get("access") or self._storage.read("ended-session")
-        return token
+        if self._provider:
+            return self._provider.last
+        token: str | None = self._session().get("access") or self._values.read("ended-session")
+        return token or self._last_access
 
     async def _renew(self, session: dict[str, Any]) -> None:
         try:
             tokens = await self._http.send("/auth/refresh", {"refresh_token": session["refresh"]})
         except SafeRouteError as error:
-            if error.code != "SR041":
+            if error.code not in _ENDED:
                 raise
             tokens = None
         if self._session() != session:
@@ -158,17 +207,38 @@ class Auth:
         if tokens:
             self._keep(tokens)
         else:
-            self._storage.write("ended-session", session["access"])
-            self._storage.remove("session")
+            self._end(session["access"])
+
+    def _end(self, access: str) -> None:
+        if not self._provider:
+            if self._session().get("access") != access:
+                return
+            self._values.write("ended-session", access)
+            self._values.write("session", None)
+        self._announce(access)
+
+    def _announce(self, access: str) -> None:
+        if access != self._announced:
+            self._announced = access
+            for listener in self._listeners:
+                notify(listener, subject_of(access))
 
     def _session(self) -> dict[str, Any]:
-        return self._storage.read("session") or {}
+        session: dict[str, Any] = self._values.read("session") or {}
+        if session:
+            self._last_access = session["access"]
+        elif self._last_access and self._values.read("ended-session") == "":
+            self._last_access = None
+        elif self._last_access:  # Another client has met its end, or the storage was erased.
+            self._announce(self._last_access)
+        return session
 
-    def _keep(self, tokens: Tokens) -> None:
+    def _keep(self, tokens: Tokens) -> bool:
+        self._last_access = tokens["access_token"]
         session = {
             "access": tokens["access_token"],
             "refresh": tokens["refresh_token"],
             "ends": time.time() + tokens["expires_in"] - _SPARE_S,
             "person": tokens["user_id"],
         }
-        self._storage.write("session", session)
+        return self._values.write("session", session)

@@ -6,7 +6,7 @@ from typing import Any, TypedDict, Unpack
 from urllib.parse import quote
 from uuid import uuid4
 
-from saferoute_client.auth import Auth
+from saferoute_client.auth import Auth, Caller
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.transport import RETRIES, Http, retrying
 
@@ -43,11 +43,15 @@ class Calls:
         self._presses = 0
 
     async def call(
-        self, name: str, given: Mapping[str, Any], **options: Unpack[CallOptions]
+        self,
+        name: str,
+        given: Mapping[str, Any],
+        person: str | None = None,
+        **options: Unpack[CallOptions],
     ) -> Any:
-        """Call a function, and return its answer. Raises SafeRouteError."""
+        """Call a function for `person`, or else for whoever is present. Raises SafeRouteError."""
         self._presses += name == SOS
-        presses = self._presses
+        presses, caller = self._presses, Caller(person)
 
         async def send(key: str | None, token: str | None) -> Any:
             # If no attempt has arrived, no key can keep an all-clear from ending a newer SOS.
@@ -62,7 +66,9 @@ class Calls:
         async def attempt(key: str | None) -> Any:
             if "token" in options:
                 return await send(key, options["token"])
-            return await self._auth.authorized(partial(send, key), is_sos=name in EMERGENCY_CALLS)
+            return await self._auth.authorized(
+                partial(send, key), is_sos=name in EMERGENCY_CALLS, caller=caller
+            )
 
         own_key, retries = options.get("idempotency_key"), options.get("retries", RETRIES)
         try:

@@ -1,25 +1,28 @@
-"""The queue of calls that must arrive, however late. Each stays stored until the API answers it."""
+"""Send the calls that must arrive, however late. Each stays queued until the API answers it."""
 
 import asyncio
-import logging
+import contextlib
 import re
 import time
-from collections.abc import Callable, Coroutine, Iterable, Mapping
+from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
+from uuid import uuid4
 
 from saferoute_client.auth import Auth
 from saferoute_client.calls import ALL_CLEARS, EMERGENCY_CALLS, SOS, Calls, key_for
 from saferoute_client.errors import SafeRouteError
-from saferoute_client.storage import QueuedCall, Storage
+from saferoute_client.listeners import notify
+from saferoute_client.order import Batch, Entry, Lane, Order
+from saferoute_client.queue import Queue
+from saferoute_client.storage import QueuedCall
 from saferoute_client.transport import plain
+from saferoute_client.values import Values
 
 _RETRY_S = 3
-_BATCHES = {"record_points": 1000, "record_alert_points": 100}
-"""How many queued positions are combined into one call."""
-_PRIORITIES = range(3)
-
-logger = logging.getLogger("saferoute.client")
+_TIMES = {SOS: "raised_at", "end_journey": "ended_at", **dict.fromkeys(ALL_CLEARS, "said_at")}
+"""The argument for the time of the tap, in calls that mean something else if they arrive late."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,22 +35,6 @@ class Outcome:
     error: Exception | None = None
 
 
-def notify(listener: Callable[..., object], *arguments: object) -> None:
-    """Call one of the app's listeners, whose fault must not stop the queue."""
-    try:
-        listener(*arguments)
-    except Exception:
-        logger.exception("[client.listener_failed] A listener has failed. The queue goes on.")
-
-
-def _priority(call: QueuedCall) -> int:
-    return 0 if call["name"] == SOS else 1 if call["name"] in ALL_CLEARS else 2
-
-
-def _batch(call: QueuedCall) -> str:
-    return f"{call['name']} {call['given'].get('journey_id')}"
-
-
 def _is_refusal(call: QueuedCall, error: Exception) -> bool:
     """Return whether the API itself has refused for good. After a 401 she may sign in again."""
     if not isinstance(error, SafeRouteError) or error.is_passing or error.status == 401:
@@ -56,38 +43,31 @@ def _is_refusal(call: QueuedCall, error: Exception) -> bool:
     return re.fullmatch(ours, str(error.code)) is not None
 
 
-def _batched(first: QueuedCall, waiting: list[QueuedCall]) -> tuple[QueuedCall, list[QueuedCall]]:
-    """Combine a call with the later positions of the same walk, and return it with its parts."""
-    if first["name"] not in _BATCHES or not isinstance(first["given"].get("points"), list):
-        return first, [first]
-    parts: list[QueuedCall] = []
-    points: list[Any] = []
-    for call in waiting:
-        if _batch(call) == _batch(first) and isinstance(more := call["given"].get("points"), list):
-            if parts and len(points) + len(more) > _BATCHES[first["name"]]:
-                break
-            points += more
-            parts.append(call)
-    return {**first, "given": {**first["given"], "points": points}}, parts
-
-
 class Outbox:
-    """Sends stored calls in the background: first an SOS, then all-clears, then the others."""
+    """Sends the queued calls in the background, in the lanes of `order.py`."""
 
     def __init__(
-        self, storage: Storage, auth: Auth, calls: Calls, on_dropped: Callable[[QueuedCall], None]
+        self,
+        queue: Queue,
+        values: Values,
+        auth: Auth,
+        calls: Calls,
+        now: Callable[[], datetime],
+        on_dropped: Callable[[QueuedCall], None],
     ) -> None:
-        self._storage = storage
+        self._queue = queue
+        self._values = values
         self._auth = auth
         self._calls = calls
+        self._now = now
         self._on_dropped = on_dropped
+        self._order = Order()
         self._listeners: list[Callable[[Outcome], object]] = []
-        # Each priority has its own task, so that a hanging request holds up nothing more urgent.
-        self._drains: dict[int, asyncio.Task[bool]] = {}
+        self._drains: dict[Lane, asyncio.Task[bool]] = {}
         self._tasks: set[asyncio.Task[Any]] = set()
-        self._unstored: list[QueuedCall] = []  # Calls for help that a full storage has refused.
-        self._limited_until: dict[str, float] = {}
-        self._timer: asyncio.TimerHandle | None = None
+        self._first_attempt: asyncio.Task[None] | None = None
+        self._timer: asyncio.Task[None] | None = None
+        self._is_offline = False
         self.is_closed = False
 
     def on_outcome(self, listener: Callable[[Outcome], object]) -> None:
@@ -96,46 +76,62 @@ class Outbox:
 
     def waiting(self) -> list[QueuedCall]:
         """Return the present person's queued calls, oldest first."""
-        me = self._auth.owner()
-        return [call for call in self._storage.all() + self._unstored if call["person"] == me]
+        self._load()
+        return [entry.call.copy() for entry in self._own()]
 
     async def add(self, name: str, given: Mapping[str, Any], subject: str | None = None) -> None:
         """Store a call, and send it in the background."""
-        call = QueuedCall(
-            name=name,
-            given=plain(given),
-            person=await self._auth.require_owner(),
-            key=key_for(name, given),
-            subject=subject,
-        )
+        if time_name := _TIMES.get(name):
+            given = {**given, time_name: given.get(time_name) or self._now()}
         if name == SOS:
-            self._store_sos(call)
-            self._start(self._send_sos(call))
-            # If that attempt hangs, the queue sends a second one beside it.
-            self._retry_later()
-        else:
-            self._storage.put(call)
-            self.wake()
+            given = {**given, "alert_id": given.get("alert_id") or uuid4()}
+        self.enqueue(await self._auth.require_owner(), name, given, subject)
+
+    def enqueue(
+        self, person: str, name: str, given: Mapping[str, Any], subject: str | None
+    ) -> None:
+        """Queue a call whose person is known. Only the client calls this."""
+        if name == SOS and self.is_closed:
+            raise SafeRouteError(0, "", "The SOS was not sent, because the client is closed.")
+        key = key_for(name, given)
+        entry = self._queue.add(
+            QueuedCall(name=name, given=plain(given), person=person, key=key, subject=subject)
+        )
+        self.retry_later()
+        if name == SOS:
+            self._first_attempt = self._start(self._send_sos(entry))
+            self._withdraw_all_clears(person, subject)
+        # Without a network the queue grows long, and a round for each position costs ever more.
+        elif not (self.is_closed or (self._is_offline and entry.is_positions)):
+            self._start(self._send_all())
 
     async def flush(self) -> bool:
         """Try to send everything now, and return whether nothing is left."""
-        try:
-            for priority in _PRIORITIES:
-                if priority not in self._drains or self._drains[priority].done():
-                    self._drains[priority] = self._start(self._drain(priority))
-                if not await asyncio.shield(self._drains[priority]):
-                    break
-            return not self.waiting()
-        finally:
-            if self.waiting():
-                self._retry_later()
+        self.retry_later()
+        self._load()
+        self._queue.catch_up()
+        self._values.catch_up()
+        if len(self._queue) > len(self._own()):
+            # The token function may by now give the token of somebody else whose calls wait.
+            with contextlib.suppress(Exception):
+                await asyncio.wait_for(self._auth.ask_owner(), _RETRY_S)
+        await self._send_all()
+        return self._queue.is_loaded and not self._own()
+
+    async def insist(self, is_done: Callable[[], bool], limit_s: float) -> None:
+        """Flush twice a second, until `is_done` or the time is up. Only the client calls this."""
+        until, next_at = time.monotonic() + limit_s, 0.0
+        while not is_done() and (now := time.monotonic()) < until:
+            if now >= next_at:
+                next_at = now + 0.5
+                self.wake()
+            await asyncio.sleep(0.02)
 
     def amend(self, matches: Callable[[QueuedCall], bool], changes: Mapping[str, Any]) -> None:
         """Change the arguments of the queued calls that match."""
-        for call in filter(matches, self.waiting()):
-            call["given"].update(plain(changes))
-            if "id" in call:
-                self._storage.put(call)
+        for entry in self._own():
+            if matches(entry.call):
+                self._change(entry, plain(changes))
 
     def wake(self) -> None:
         """Flush in the background."""
@@ -145,11 +141,20 @@ class Outbox:
     async def close(self) -> None:
         """Stop sending. Queued calls stay in the storage."""
         self.is_closed = True
-        if self._timer:
-            self._timer.cancel()
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    def _own(self) -> list[Entry]:
+        return self._queue.all(self._auth.owner()) if self._queue else []
+
+    def _load(self) -> None:
+        for call in {each.call["subject"]: each.call for each in self._queue.load()}.values():
+            self._on_dropped(call)
+
+    def _change(self, entry: Entry, changes: Mapping[str, Any]) -> None:
+        entry.call["given"] = {**entry.call["given"], **changes}
+        self._queue.store(entry)
 
     def _start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
         task = asyncio.create_task(work)
@@ -157,88 +162,86 @@ class Outbox:
         task.add_done_callback(self._tasks.discard)
         return task
 
-    def _retry_later(self) -> None:
-        def retry() -> None:
-            self._timer = None
-            self.wake()
+    def retry_later(self) -> None:
+        """Keep flushing in the background. Only the client calls this."""
 
-        if self._timer is None and not self.is_closed:
-            self._timer = asyncio.get_running_loop().call_later(_RETRY_S, retry)
+        async def retry() -> None:
+            # Another client may leave calls in a durable storage.
+            while self._queue or self._queue.is_durable:
+                await asyncio.sleep(_RETRY_S)
+                self.wake()
 
-    def _store_sos(self, call: QueuedCall) -> None:
-        try:
-            call["id"] = self._storage.put(call)
-            # This SOS may join the earlier alert, and a later all-clear would end both.
-            for other in self.waiting():
-                if other["name"] in ALL_CLEARS and other["subject"] in (None, call["subject"]):
-                    self._withdraw(other)
-        except Exception:
-            logger.error("[client.sos_not_stored] The storage has failed. The SOS is sent anyway.")
-            if "id" not in call:
-                self._unstored.append(call)
+        if (self._timer is None or self._timer.done()) and not self.is_closed:
+            self._timer = self._start(retry())
 
-    def _withdraw(self, all_clear: QueuedCall) -> None:
-        """Drop an all-clear. Its code may be the duress code, so a call without news carries it."""
-        name, given = all_clear["name"], {**all_clear["given"], "news": 0}
-        if given.get("code") and given.get("alert_id"):
-            person, key = all_clear["person"], key_for(name, given)
-            self._storage.put(
-                QueuedCall(name=name, given=given, person=person, key=key, subject=None)
-            )
-        self._drop([all_clear])
-
-    async def _send_sos(self, call: QueuedCall) -> None:
-        if await self._send(call, [call]):
-            self.wake()
-
-    async def _drain(self, priority: int) -> bool:
-        """Send the calls of one priority in order, and return whether none is left.
-
-        Positions that fail hold up no other call. An overloaded server refuses them first, and it
-        would alert the contacts of a walker who is home if the end of her walk waited for them.
-        """
-        postponed: set[str] = set()
-        while True:
-            waiting = [call for call in self.waiting() if _batch(call) not in postponed]
-            if self._auth.user_id() is None:
-                waiting = [call for call in waiting if call["name"] in EMERGENCY_CALLS]
-            first = min(waiting, key=_priority, default=None)
-            if first is None or _priority(first) > priority:
-                return not postponed
-            if _priority(first) < priority:
-                return False
-            if self._may_send(first) and await self._send(*_batched(first, waiting)):
+    def _withdraw_all_clears(self, person: str, subject: str | None) -> None:
+        """Drop the all-clears, which would end both the earlier alert and an SOS that joins it."""
+        for entry in self._queue.actions(person):
+            if entry.name not in ALL_CLEARS or entry.call["subject"] not in (None, subject):
                 continue
-            if first["name"] not in _BATCHES:
-                return False
-            postponed.add(_batch(first))
+            # Her code may be the duress code, so a call that ends nothing still carries it.
+            given = entry.call["given"]
+            if given.get("code") and given.get("alert_id"):
+                self.enqueue(person, entry.name, {**given, "news": 0}, None)
+            elif given.get("code") and given.get("said_at"):
+                self.enqueue(person, entry.name, given, None)
+            self._queue.remove([entry])
 
-    def _may_send(self, call: QueuedCall) -> bool:
-        is_limited = time.monotonic() < self._limited_until.get(call["name"], 0)
-        return call["name"] == SOS or not is_limited
+    async def _send_sos(self, entry: Entry) -> None:
+        if await self._send(Batch(entry, entry.call, [entry])):
+            self._start(self._send_all())
 
-    async def _send(self, call: QueuedCall, parts: list[QueuedCall]) -> bool:
+    async def _send_all(self) -> None:
+        running = []
+        for lane in Lane:
+            if lane not in self._drains or self._drains[lane].done():
+                self._drains[lane] = self._start(self._drain(lane))
+            running.append(drain := self._drains[lane])
+            # A request that hangs keeps its lane, but the next lane does not wait for its timeout.
+            await asyncio.wait([drain], timeout=_RETRY_S)
+            if drain.done() and not drain.result():
+                break
+        await asyncio.wait(running)
+
+    async def _drain(self, lane: Lane) -> bool:
+        """Try each call of a lane once, and return whether the next lane may follow."""
+        if lane == Lane.SOS and self._first_attempt and not self._first_attempt.done():
+            # If that attempt hangs, the queue sends a second one beside it.
+            attempt, self._first_attempt = self._first_attempt, None
+            await asyncio.wait([attempt], timeout=1)
+        failed: set[object] = set()
+        while self._queue and (batch := self._order.next(lane, self._sendable(lane), failed)):
+            if not await self._send(batch):
+                failed.add(batch.first.group)
+        # Without a connection nothing else is tried, so that the SOS is the first to get through.
+        return not (lane == Lane.SOS and failed and self._is_offline)
+
+    def _sendable(self, lane: Lane) -> list[Entry]:
+        select = self._queue.actions if lane < Lane.WATCH else self._queue.all
+        if person := self._auth.user_id():
+            return select(person)
+        # The token of an ended session still carries an SOS and its positions.
+        return [each for each in select(self._auth.owner()) if each.name in EMERGENCY_CALLS]
+
+    async def _send(self, batch: Batch) -> bool:
         """Make one attempt, and return whether the call has left the queue."""
-        name = call["name"]
+        call, began = batch.call, time.monotonic()
         try:
             answer = await self._calls.call(
-                name, call["given"], idempotency_key=call["key"], retries=0
+                call["name"], call["given"], call["person"], idempotency_key=call["key"], retries=0
             )
             outcome = Outcome(call, True, answer)
         except Exception as error:  # The app's token function may raise anything.
             outcome = Outcome(call, _is_refusal(call, error), error=error)
-            if isinstance(error, SafeRouteError) and error.status == 429:
-                self._limited_until[name] = time.monotonic() + (error.retry_after or 0)
+        self._is_offline = not outcome.is_final and getattr(outcome.error, "status", 0) == 0
+        self._order.note(batch, outcome.is_final, outcome.error, time.monotonic() - began)
         for listener in self._listeners:
             notify(listener, outcome)
         if outcome.is_final:
-            self._drop(parts)
+            others = [] if outcome.error else self._queue.actions(call["person"])
+            obsolete = [each for each in others if each.is_ended_by(batch.first)]
+            self._queue.remove(batch.parts + obsolete)
+            if batch.split:
+                self._change(batch.split[0], {"points": batch.split[1]})
             self._on_dropped(call)
         return outcome.is_final
-
-    def _drop(self, calls: Iterable[QueuedCall]) -> None:
-        for call in calls:
-            if "id" in call:
-                self._storage.drop(call["id"])
-            elif call in self._unstored:
-                self._unstored.remove(call)

@@ -1,8 +1,11 @@
 """Store the session, the queue, and the current walk and alert across restarts of the app."""
 
+import contextlib
 import json
 import sqlite3
+import threading
 import weakref
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NotRequired, Protocol, TypedDict
 
@@ -17,6 +20,8 @@ class QueuedCall(TypedDict):
     """A call in the queue."""
 
     id: NotRequired[int]
+    order: NotRequired[int]
+    """Sorts the calls by when they were made. A storage that has failed gives out ids later."""
     name: str
     given: dict[str, Any]
     person: str
@@ -50,37 +55,64 @@ class Storage(Protocol):
 
 
 class FileStorage(Storage):
-    """An SQLite file that only its owner can read. One client at a time may use it."""
+    """An SQLite file that only its owner can read. Several clients may share it."""
 
     def __init__(self, path: str | Path) -> None:
         """Open or create the file. With `:memory:`, nothing outlives the program."""
-        if path != ":memory:":
+        self.is_in_memory = path == ":memory:"
+        if not self.is_in_memory:
             Path(path).touch(0o600)
         self._database = sqlite3.connect(path, isolation_level=None, check_same_thread=False)
         weakref.finalize(self, self._database.close)
-        self._database.executescript(_SCHEMA)
+        self._lock = threading.RLock()
+        self._has_tables = False
 
     def read(self, key: str) -> Any:
-        row = self._database.execute("select value from kept where key = ?", [key]).fetchone()
+        with self._open() as database:
+            row = database.execute("select value from kept where key = ?", [key]).fetchone()
         return row and json.loads(row[0])
 
     def write(self, key: str, value: Any) -> None:
-        self._database.execute(
-            "replace into kept (key, value) values (?, ?)", [key, json.dumps(value)]
-        )
+        with self._open() as database:
+            database.execute(
+                "replace into kept (key, value) values (?, ?)", [key, json.dumps(value)]
+            )
 
     def remove(self, key: str) -> None:
-        self._database.execute("delete from kept where key = ?", [key])
+        with self._open() as database:
+            database.execute("delete from kept where key = ?", [key])
 
     def put(self, call: QueuedCall) -> int:
         row = (call.get("id"), json.dumps(call))
-        stored = self._database.execute("replace into outbox (id, call) values (?, ?)", row)
+        with self._open() as database:
+            stored = database.execute("replace into outbox (id, call) values (?, ?)", row)
         assert stored.lastrowid is not None
         return stored.lastrowid
 
     def all(self) -> list[QueuedCall]:
-        rows = self._database.execute("select id, call from outbox order by id")
-        return [json.loads(call) | {"id": call_id} for call_id, call in rows]
+        calls = []
+        with self._open() as database:
+            for call_id, call in database.execute("select id, call from outbox order by id"):
+                with contextlib.suppress(ValueError, TypeError):  # Damage must hide no other call.
+                    calls.append(json.loads(call) | {"id": call_id})
+        return calls
 
     def drop(self, call_id: int) -> None:
-        self._database.execute("delete from outbox where id = ?", [call_id])
+        with self._open() as database:
+            database.execute("delete from outbox where id = ?", [call_id])
+
+    def drop_all(self, call_ids: list[int]) -> None:
+        """Remove calls with one commit."""
+        with self._open() as database, database:
+            database.execute("begin immediate")
+            for call_id in call_ids:
+                self.drop(call_id)
+
+    @contextlib.contextmanager
+    def _open(self) -> Iterator[sqlite3.Connection]:
+        """Create the tables at first use, so that an app can start with a damaged file."""
+        with self._lock:
+            if not self._has_tables:
+                self._database.executescript(_SCHEMA)
+                self._has_tables = True
+            yield self._database

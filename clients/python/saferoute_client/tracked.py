@@ -10,10 +10,13 @@ from typing import Any, Generic, Literal, TypeVar
 from saferoute_client.auth import Auth
 from saferoute_client.calls import Calls
 from saferoute_client.errors import SafeRouteError
-from saferoute_client.outbox import Outbox, Outcome, notify
+from saferoute_client.listeners import notify
+from saferoute_client.outbox import Outbox, Outcome
+from saferoute_client.queue import Queue
 from saferoute_client.schemas import Fix
-from saferoute_client.storage import QueuedCall, Storage
+from saferoute_client.storage import QueuedCall
 from saferoute_client.transport import Http
+from saferoute_client.values import Values
 
 Status = TypeVar("Status")
 _POLL_S = 0.5
@@ -25,7 +28,8 @@ class Parts:
     """The parts of a client that a walk or an alert uses."""
 
     http: Http
-    storage: Storage
+    values: Values
+    queue: Queue
     auth: Auth
     calls: Calls
     outbox: Outbox
@@ -37,15 +41,17 @@ class Tracked(ABC, Generic[Status]):
     SLOT: str
     """The storage's key for the current object of this kind."""
 
-    def __init__(self, parts: Parts, subject: str, status: Status | None = None) -> None:
+    def __init__(
+        self, parts: Parts, subject: str, person: str | None, status: Status | None = None
+    ) -> None:
         self.on_change: Callable[[], object] | None = None
         """Is called whenever the state, the status or the delivery may have changed."""
         self.discarded: list[dict[str, Any]] = []
         """Each `point` that the server could not use since the app started, with its `reason`."""
         self._parts = parts
         self._subject = subject
-        self._changed = asyncio.Event()
-        new = {"subject": subject, "person": parts.auth.owner(), "status": status}
+        self._waiters: set[asyncio.Event] = set()
+        new = {"subject": subject, "person": person, "status": status}
         self._saved: dict[str, Any] = self._stored() or new
 
     @property
@@ -63,8 +69,7 @@ class Tracked(ABC, Generic[Status]):
         """Whether a call is still on this phone, the server has them all, or has refused one."""
         if self.error:
             return "refused"
-        is_hers = self._parts.auth.owner() == self._saved["person"]
-        return "received" if is_hers and not self._queued() else "waiting"
+        return "waiting" if self._parts.queue.counts[self._subject] else "received"
 
     async def received(self) -> None:
         """Wait until the server has every call so far. Use `asyncio.timeout` to limit the wait.
@@ -74,15 +79,17 @@ class Tracked(ABC, Generic[Status]):
         while self.delivery == "waiting":
             if self._parts.outbox.is_closed:
                 raise SafeRouteError(0, "", "The client is closed.")
-            if self._parts.auth.user_id() != self._saved["person"]:
+            if not self._parts.auth.is_signed_in(person := self._saved["person"]):
                 await self._parts.outbox.flush()  # An ended session may still carry an SOS.
-                if self.delivery == "waiting":
+                if self.delivery == "waiting" and not self._parts.auth.is_signed_in(person):
                     raise SafeRouteError(401, "SR041", "Sign in again.")
-                break
-            self._changed.clear()
+                continue
+            self._parts.outbox.retry_later()  # The loop of an earlier `asyncio.run` has ended.
+            self._waiters.add(changed := asyncio.Event())
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(_POLL_S):
-                    await self._changed.wait()
+                    await changed.wait()
+            self._waiters.discard(changed)
         if error := self.error:
             raise error
 
@@ -98,7 +105,9 @@ class Tracked(ABC, Generic[Status]):
 
     def announce(self) -> None:
         """Tell the app of a change. Only the client calls this."""
-        self._changed.set()
+        self._saved = self._stored() or self._saved  # Another client may have got the answer.
+        while self._waiters:
+            self._waiters.pop().set()
         if self.on_change:
             notify(self.on_change)
 
@@ -111,7 +120,7 @@ class Tracked(ABC, Generic[Status]):
         for other in self._queued():
             have_codes = other["given"].get("code") and call["given"].get("code")
             is_alike = other["name"] == call["name"] and "points" not in call["given"]
-            if other.get("id") != call.get("id") and (have_codes or is_alike):
+            if other is not call and (have_codes or is_alike):
                 return
         self._save(error=asdict(self.error or error))
 
@@ -120,23 +129,24 @@ class Tracked(ABC, Generic[Status]):
         return self._stored() is not None
 
     def _stored(self) -> dict[str, Any] | None:
-        stored = self._parts.storage.read(self.SLOT)
-        return stored if stored and stored["subject"] == self._subject else None
+        stored = self._parts.values.read(self.SLOT)
+        return dict(stored) if stored and stored["subject"] == self._subject else None
 
     def _save(self, **changes: object) -> None:
         self._saved.update(changes)
         if self._is_current():
-            # A full storage must not stop an SOS, so the object then goes on in memory.
-            with contextlib.suppress(Exception):
-                self._parts.storage.write(self.SLOT, self._saved)
+            self._parts.values.write(self.SLOT, dict(self._saved))
 
     def _queued(self) -> list[QueuedCall]:
-        return [call for call in self._parts.outbox.waiting() if call["subject"] == self._subject]
+        """Return this object's waiting calls other than positions."""
+        actions = self._parts.queue.actions(self._saved["person"])
+        return [each.call for each in actions if each.call["subject"] == self._subject]
 
     async def _queue(self, name: str, given: Mapping[str, Any]) -> None:
-        if self._parts.auth.owner() != self._saved["person"]:
+        auth, person = self._parts.auth, self._saved["person"]
+        if auth.owner() != person and await auth.ask_owner() != person:
             raise SafeRouteError(401, "SR041", "Sign in again.")
-        await self._parts.outbox.add(name, given, self._subject)
+        self._parts.outbox.enqueue(person, name, given, self._subject)
         if self.error and "points" not in given:
             self._save(error=None)
         self.announce()

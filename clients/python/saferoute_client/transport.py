@@ -5,7 +5,7 @@ import contextlib
 import json
 import re
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from datetime import UTC, date, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from operator import itemgetter
@@ -15,7 +15,7 @@ import httpx
 
 from saferoute_client.client import pause
 from saferoute_client.errors import SafeRouteError
-from saferoute_client.storage import Storage
+from saferoute_client.values import Values
 
 RETRIES = 2
 _LONGEST_WAIT_S = 10
@@ -74,20 +74,19 @@ class Http:
     def __init__(
         self,
         url: str,
-        storage: Storage,
+        values: Values,
         api_key: str | None,
         timeout_s: float,
         transport: httpx.AsyncBaseTransport | None,
     ) -> None:
         self.url = url.rstrip("/")
-        # An SOS must never wait for a free connection.
-        limits = httpx.Limits(max_connections=None)
-        self.client = httpx.AsyncClient(timeout=timeout_s, transport=transport, limits=limits)
+        self._transport = transport
+        self._pools: dict[object, tuple[httpx.AsyncClient, AsyncGenerator[None, None]]] = {}
         self._api_key = api_key
         self._timeout_s = timeout_s
         self._written, self._written_until = "", 0.0
-        self._storage = storage
-        self._ahead_s: float = storage.read("clock-ahead-s") or 0
+        self._values = values
+        self._ahead_s: float = values.read("clock-ahead-s") or 0
 
     def now(self) -> datetime:
         """Return the server's time."""
@@ -110,7 +109,8 @@ class Http:
             "Idempotency-Key": key,
             "X-Consistency-Token": self._consistency_token(),
         }
-        request = self.client.build_request(
+        client = await self._pool()
+        request = client.build_request(
             method,
             self.url + path,
             content=None if body is None else json.dumps(plain(body)),
@@ -120,7 +120,7 @@ class Http:
         try:
             # httpx limits only each read, which a trickling response never exceeds.
             async with asyncio.timeout(self._timeout_s):
-                response = await self.client.send(request)
+                response = await client.send(request)
             if not response.is_success:
                 if (refusal := _refusal(response)).code:
                     self._learn(response.headers, sent_at)
@@ -131,6 +131,31 @@ class Http:
             raise SafeRouteError(0, "", "No connection") from error
         self._learn(response.headers, sent_at)
         return answer
+
+    async def close(self) -> None:
+        """Close the connections."""
+        if pool := self._pools.pop(asyncio.get_running_loop(), None):
+            await pool[1].aclose()
+
+    async def _pool(self) -> httpx.AsyncClient:
+        """Return the connections of the running loop. Each `asyncio.run` has a loop of its own."""
+
+        async def close_with_loop() -> AsyncGenerator[None, None]:
+            try:
+                yield  # A loop that ends closes its asynchronous generators.
+            finally:
+                self._pools.pop(loop, None)
+                await client.aclose()
+
+        if (loop := asyncio.get_running_loop()) not in self._pools:
+            # An SOS must never wait for a free connection.
+            limits = httpx.Limits(max_connections=None)
+            client = httpx.AsyncClient(
+                timeout=self._timeout_s, transport=self._transport, limits=limits
+            )
+            self._pools[loop] = (client, close_with_loop())
+            await anext(self._pools[loop][1])
+        return self._pools[loop][0]
 
     def _consistency_token(self) -> str:
         return self._written if time.monotonic() < self._written_until else ""
@@ -145,5 +170,4 @@ class Http:
             earliest, latest = sent_at - _CLOCK_TOLERANCE_S, time.time() + _CLOCK_TOLERANCE_S
             if not earliest < told + self._ahead_s < latest:
                 self._ahead_s = 0 if earliest < told < latest else time.time() - told
-                with contextlib.suppress(Exception):  # A full storage must not hide the answer.
-                    self._storage.write("clock-ahead-s", self._ahead_s)
+                self._values.write("clock-ahead-s", self._ahead_s)

@@ -1,6 +1,7 @@
 """A watched walk."""
 
 from typing import Any, Literal, Unpack
+from uuid import uuid4
 
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.schemas import Checks, Fix, MyWatchAnswer, Trip, Watch
@@ -27,10 +28,20 @@ class Walk(Tracked[Watch]):
 
     async def start(self, trip: Trip, checks: Checks) -> None:
         """Make this the current walk, and queue its first calls. Only the client calls this."""
-        self._parts.storage.write(self.SLOT, self._saved)
+        self._parts.values.write(self.SLOT, dict(self._saved))
         given = {"started_at": self._parts.http.now(), **trip, "journey_id": self.id}
         await self._queue("start_journey", given)
         await self.watch(**checks)
+
+    async def take_over(self) -> None:
+        """Continue this walk here, and make it the current one. Only the client calls this."""
+        device_id = self._parts.values.read("device") or str(uuid4())
+        self._parts.values.write("device", device_id)
+        given = {"journey_id": self.id, "device_id": device_id}
+        self._saved["status"] = await self._parts.calls.call(
+            "continue_walk", given, self._saved["person"]
+        )
+        self._parts.values.write(self.SLOT, dict(self._saved))
 
     async def watch(self, **checks: Unpack[Checks]) -> None:
         """Replace all the checks of the watch."""

@@ -1,15 +1,31 @@
 // An app that does what the lines of its input say: node app.mjs URL FILE TIMEOUT. app.py is its twin.
+import { existsSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { createInterface } from "node:readline";
 import { SafeRoute, SafeRouteError } from "../../../clients/typescript/dist/index.js";
 import { fileStorage } from "../../../clients/typescript/dist/node.js";
 
 const [url, file, timeout] = process.argv.slice(2);
 const storage = fileStorage(file);
-const options = { storage, timeoutMs: timeout * 1000 };
+let fault;
+let mend;
+for (const [name, method] of Object.entries(storage)) {
+  storage[name] = async (...given) => {
+    if (fault === "closed" || (fault === "full" && ["put", "write"].includes(name))) throw new Error(fault);
+    if (fault === "damaged" && ["read", "all"].includes(name)) return [null, { name: 1 }];
+    await fault;
+    return method(...given);
+  };
+}
+// If this file exists, it stands for an identity provider.
+const token = existsSync(`${file}.token`) ? () => sleep(120, readFileSync(`${file}.token`, "utf8")) : undefined;
+const options = { storage, token, timeoutMs: timeout * 1000 };
 let api = new SafeRoute(url, options);
 let [walk, alert] = [await api.currentWalk(), await api.currentAlert()];
 let messages;
 let pending;
+const ended = [];
+api.auth.onEnded((person) => ended.push(person));
 
 const shown = (each) => each && [each.state, each.delivery];
 const actions = {
@@ -41,7 +57,21 @@ const actions = {
   discarded: () => walk.discarded.map(({ point, reason }) => [point.lon, reason]),
   next_event: async () => (await (messages ??= api.live()).next()).value.event,
   set_timeout: ({ seconds }) => void (options.timeoutMs = seconds * 1000),
-  fill_storage: () => void (storage.put = storage.write = () => Promise.reject(new Error("full"))),
+  break_storage: ({ how }) => {
+    mend?.();
+    fault = how === "hanging" ? new Promise((resolve) => (mend = resolve)) : how;
+  },
+  begin: ({ tokens }) => api.auth.begin(tokens),
+  add: ({ name, given }) => api.outbox.add(name, given),
+  press: async (given) => void (await api.sos(given)),
+  continue_walk: async ({ journey_id }) => void (walk = await api.continueWalk(journey_id)),
+  ended_sessions: () => ended,
+  in_background: async ({ name, given }) => {
+    const second = new SafeRoute(url, { ...options, storage: fileStorage(file) });
+    second.close();
+    await second.outbox.add(name, given);
+    await second.outbox.flush();
+  },
   use_token_once: ({ token }) => {
     const tokens = [token];
     api.close();

@@ -4,18 +4,42 @@ import asyncio
 import inspect
 import json
 import sys
+import threading
 from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from saferoute_client import FileStorage, SafeRoute, SafeRouteError
 
 
+class BreakableStorage:
+    def __init__(self, file: str) -> None:
+        self.real, self.fault, self.mended = FileStorage(file), None, threading.Event()
+
+    def __getattr__(self, name: str) -> Callable[..., Any]:
+        return partial(self.use, name, getattr(self.real, name))
+
+    def use(self, name: str, method: Callable[..., Any], *given: object) -> Any:
+        if self.fault == "closed" or (self.fault == "full" and name in ("put", "write")):
+            raise OSError(self.fault)
+        if self.fault == "damaged" and name in ("read", "all"):
+            return [None, {"name": 1}]
+        if self.fault == "hanging":
+            self.mended.wait()
+        return method(*given)
+
+
 class App:
     def __init__(self, url: str, file: str, timeout: str) -> None:
-        self.storage = FileStorage(file)
-        self.connect = partial(SafeRoute, url, storage=self.storage, timeout_s=float(timeout))
+        self.file, self.storage, self.ended = file, BreakableStorage(file), []
+        provider = Path(f"{file}.token")  # If this file exists, it stands for an identity provider.
+        token = (lambda: asyncio.sleep(0.12, provider.read_text())) if provider.exists() else None
+        self.connect = partial(
+            SafeRoute, url, storage=self.storage, token=token, timeout_s=float(timeout)
+        )
         self.api = self.connect()
+        self.api.auth.on_ended(self.ended.append)
         self.walk, self.alert = self.api.current_walk(), self.api.current_alert()
         self.messages = self.api.live()
 
@@ -81,8 +105,23 @@ class App:
     def set_timeout(self, seconds: int) -> None:
         self.api._http._timeout_s = seconds
 
-    def fill_storage(self) -> None:
-        self.storage._database.execute("pragma query_only = on")
+    def break_storage(self, how: str | None) -> None:
+        mended, self.storage.mended = self.storage.mended, threading.Event()
+        self.storage.fault = how
+        mended.set()
+
+    async def press(self, **given: Any) -> None:
+        await self.api.sos(**given)
+
+    async def continue_walk(self, journey_id: str) -> None:
+        self.walk = await self.api.continue_walk(journey_id)
+
+    def ended_sessions(self) -> list[str]:
+        return self.ended
+
+    async def in_background(self, name: str, given: dict[str, Any]) -> None:
+        async with self.connect(storage=FileStorage(self.file)) as second:
+            await second.outbox.add(name, given)
 
     async def use_token_once(self, token: str) -> None:
         tokens: asyncio.Queue[str] = asyncio.Queue()

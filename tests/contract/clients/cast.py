@@ -23,12 +23,21 @@ where alert_id = %s and contact_id = %s and channel = 'email' order by tier limi
 """
 
 
+def backlog(count: int) -> list[dict[str, Any]]:
+    """Return a position for each of the last `count` seconds."""
+    return [{**HERE, "recorded_at": minutes_ago(n / 60)} for n in range(count, 0, -1)]
+
+
 class Cast:
     """Each property creates its object when it is first used, and returns the naming arguments."""
 
     def __init__(self, town: Town, user_id: str | None = None) -> None:
         self.town, self.user_id, self.id = town, user_id or new_id(), new_id()
         self.her, self.him = bearer(sub=self.user_id), bearer(sub=new_id())
+
+    @property
+    def token(self) -> str:
+        return self.her["Authorization"].removeprefix("Bearer ")
 
     def post(self, name: str, given: object, headers: Mapping[str, str]) -> httpx.Response:
         url = self.town.api.rpc(name)

@@ -15,7 +15,7 @@ import pytest
 from common.security import signing_keys
 from tests.contract.clients.cast import Cast
 from tests.contract.clients.network import Network
-from tests.contract.clients.phone import NewPhone, Phone
+from tests.contract.clients.phone import APPS, NewPhone, Phone
 from tests.support import named_town
 from tests.support.nginx import running_gateway
 from tests.support.node import built_client
@@ -105,3 +105,9 @@ def new_phone(
                     await phone.kill()
 
     return run
+
+
+@pytest.fixture(params=APPS)
+async def phone(new_phone: NewPhone, request: pytest.FixtureRequest) -> AsyncIterator[Phone]:
+    async with new_phone(request.param) as running:
+        yield running

@@ -42,6 +42,7 @@ class Network:
         self.fault: Callable[[str], str] = lambda _: "none"
         self.tokens_last_s = 900
         self.clock_ahead_s = 0
+        self.bytes_per_s = float("inf")
         self.log: list[tuple[str, str]] = []
         """The name and the fault of each request."""
         self.headers: dict[str, dict[str, str]] = {}
@@ -98,6 +99,7 @@ class Network:
         headers = {key: request.headers[key] for key in _SENT if key in request.headers}
         headers |= self._expired.get(headers.get("Authorization", ""), {})
         forward = partial(self._forward, request.path, headers, await request.read())
+        await asyncio.sleep((request.content_length or 0) / self.bytes_per_s)
         fault = self.fault(name)
         self.log.append((name, fault))
         self.headers[name] = headers
@@ -114,6 +116,8 @@ class Network:
             case "busy" | "portal" | "forbidden":
                 status = {"busy": 503, "portal": 200, "forbidden": 403}[fault]
                 return web.Response(status=status, text="<html>")
+            case "limited":
+                return web.Response(status=429, headers={"Retry-After": "1800"})
             case "hang":
                 self._open.append(request)
                 await asyncio.Event().wait()

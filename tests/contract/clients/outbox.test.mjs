@@ -41,7 +41,7 @@ test("a position that is found later is added to the waiting SOS", async () => {
   assert.deepEqual(await recover("lat"), [2]);
 });
 
-test("positions go in batches, before the end of their walk", async () => {
+test("the newest positions go before the end of their walk, and the others follow in batches", async () => {
   const journey_id = randomUUID();
   await api.outbox.add("start_journey", { journey_id, from_lon: 1, from_lat: 2 });
   for (const lon of [1, 1.0001, 1.0002]) {
@@ -49,7 +49,9 @@ test("positions go in batches, before the end of their walk", async () => {
     await api.outbox.add("record_points", { journey_id, points });
   }
   await api.outbox.add("end_journey", { journey_id });
-  assert.deepEqual(await recover("accepted"), [undefined, 1000, 500, undefined]);
+  const accepted = await recover("accepted");
+  assert.deepEqual(accepted.slice(0, 4), [undefined, 10, undefined, 100]);
+  assert.equal(accepted.reduce((sum, count = 0) => sum + count, 0), 1500);
 });
 
 test("an SOS that is given a click event still arrives", async () => {

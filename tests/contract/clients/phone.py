@@ -24,13 +24,14 @@ _CODE = "select parameters ->> 'code' from core.outbound_messages where address 
 
 class Phone:
     def __init__(self, language: str, town: Town, network: Network, file: Path) -> None:
-        self.town, self.network = town, network
-        self._command = (*APPS[language], f"http://127.0.0.1:{network.port}", file)
+        self.town, self.network, self.file = town, network, file
+        self._command = (*APPS[language], f"http://127.0.0.1:{network.port}")
+        self.language = language
         self._timeout_s = 600
 
     async def start(self) -> None:
         self._app = await asyncio.create_subprocess_exec(
-            *self._command, str(self._timeout_s), stdin=PIPE, stdout=PIPE
+            *self._command, self.file, str(self._timeout_s), stdin=PIPE, stdout=PIPE
         )
 
     async def kill(self) -> None:
@@ -64,6 +65,11 @@ class Phone:
         await self.do("request_code", email=email, purpose="sign_up")
         user_id = await self.do("sign_up", **self.login, code=self.town.one(_CODE, email))
         self.elsewhere = Cast(self.town, user_id)
+
+    def provide_token(self, person: Cast) -> None:
+        """Sign a person in at the identity provider, which the app uses from its next start."""
+        self.file.with_suffix(".next").write_text(person.token)
+        self.file.with_suffix(".next").replace(self.file.with_suffix(".token"))
 
     async def has_tried(self, name: str, fault: str) -> None:
         """Wait until a request has met this fault."""

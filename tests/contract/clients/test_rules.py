@@ -1,6 +1,5 @@
 """Both clients follow the rules of docs/how-to/write-a-client.md."""
 
-from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -8,14 +7,8 @@ import httpx
 import pytest
 
 from tests.contract.clients.cast import HERE, TRIP, Cast
-from tests.contract.clients.phone import APPS, NewPhone, Phone
+from tests.contract.clients.phone import Phone
 from tests.support.node import built_client, run
-
-
-@pytest.fixture(params=APPS)
-async def phone(new_phone: NewPhone, request: pytest.FixtureRequest) -> AsyncIterator[Phone]:
-    async with new_phone(request.param) as running:
-        yield running
 
 
 async def test_the_queue_outlives_the_app_and_sends_the_sos_first(phone: Phone) -> None:
@@ -46,7 +39,7 @@ async def test_an_sos_waits_for_no_renewal_and_needs_no_storage(phone: Phone) ->
     phone.network.set(refresh="hang")
     await phone.do("start", **TRIP)
     await phone.has_tried("refresh", "hang")
-    await phone.do("fill_storage")
+    await phone.do("break_storage", how="full")
     await phone.do("sos")
     await phone.do("received", what="alert")
     assert await phone.do("show") == {"walk": ["waiting"] * 2, "alert": ["active", "received"]}

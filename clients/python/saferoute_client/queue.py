@@ -1,0 +1,141 @@
+"""The queued calls. A change takes effect in memory at once, and the storage follows if it can."""
+
+import time
+from collections import Counter
+from collections.abc import Iterable
+from operator import attrgetter
+from typing import Any
+
+from saferoute_client.calls import SOS
+from saferoute_client.errors import SafeRouteError
+from saferoute_client.guard import Guard
+from saferoute_client.order import Entry
+from saferoute_client.storage import FileStorage, QueuedCall, Storage
+
+
+def _is_intact(row: object) -> bool:
+    has_fields = isinstance(row, dict) and row.keys() >= {"id", "name", "person", "key", "subject"}
+    return has_fields and isinstance(row, dict) and isinstance(row.get("given"), dict)
+
+
+def _of(person: str | None, entries: Iterable[Entry]) -> list[Entry]:
+    own = (each for each in entries if each.call["person"] == person)
+    return sorted(own, key=attrgetter("age"))
+
+
+class Queue:
+    """The calls of all people who have used this storage."""
+
+    def __init__(self, storage: Storage, guard: Guard) -> None:
+        self._storage = storage
+        self._guard = guard
+        self._entries: set[Entry] = set()
+        self._actions: set[Entry] = set()  # The calls other than positions. There are only a few.
+        self._unstored: set[Entry] = set()
+        self._undropped: set[Entry] = set()
+        self._last_order = 0
+        self.counts: Counter[str | None] = Counter()
+        """How many calls of each walk or alert are waiting."""
+        self.is_loaded = False
+        self.is_durable = not (isinstance(storage, FileStorage) and storage.is_in_memory)
+
+    def __len__(self) -> int:
+        return len(self._entries)
+
+    def all(self, person: str | None) -> list[Entry]:
+        """Return a person's calls, oldest first."""
+        return _of(person, self._entries)
+
+    def actions(self, person: str | None) -> list[Entry]:
+        """Return a person's calls other than positions, oldest first."""
+        return _of(person, self._actions)
+
+    def would_lose_sos(self) -> bool:
+        """Return whether anybody's SOS exists only in memory."""
+        volatile = self._unstored if self.is_durable else self._actions
+        return any(entry.name == SOS for entry in volatile)
+
+    def add(self, call: QueuedCall) -> Entry:
+        """Append a call."""
+        call["order"] = max(self._last_order + 1, time.time_ns() // 1000)
+        entry = self._index(call)
+        entry.is_made_here = True
+        self.store(entry)
+        return entry
+
+    def store(self, entry: Entry) -> bool:
+        """Store a new or changed call, and return whether that worked."""
+
+        def put() -> None:
+            entry.call["id"] = self._storage.put(entry.call.copy())
+
+        if entry in self._entries:
+            self._unstored.add(entry)
+            if self._guard.write(put):
+                self._unstored.remove(entry)
+        return entry not in self._unstored
+
+    def remove(self, entries: list[Entry]) -> None:
+        """Remove calls, even if the storage goes on listing them."""
+
+        def drop() -> None:
+            ids = [entry.call["id"] for entry in entries if "id" in entry.call]
+            if isinstance(self._storage, FileStorage):
+                self._storage.drop_all(ids)
+                return
+            for call_id in ids:
+                self._storage.drop(call_id)
+
+        for entry in entries:
+            self._forget(entry)
+        self._undropped.update(entries)
+        if entries and self._guard.write(drop):
+            self._undropped.difference_update(entries)
+
+    def load(self) -> list[Entry]:
+        """Take over what others have stored, and return the calls that they have taken out."""
+        try:
+            listed: list[Any] = self._guard.read(lambda: list(self._storage.all()))
+        except SafeRouteError:
+            return []
+        self.is_loaded = True
+        rows = {row["id"]: row for row in listed if _is_intact(row)}
+        is_whole, gone = len(rows) == len(listed), []
+        for entry in self._entries | self._undropped:
+            row = rows.pop(entry.call.get("id"), None)
+            if entry in self._unstored or entry in self._undropped:
+                continue
+            if row:
+                entry.call["given"] = row["given"]
+            elif entry.name == SOS and entry.is_made_here:
+                # Only the server can say that an SOS has arrived. The storage may have lost it.
+                self._unstored.add(entry)
+            elif is_whole:
+                self._forget(entry)
+                gone.append(entry)
+        for row in rows.values():
+            self._index(row.copy())
+        return gone
+
+    def catch_up(self) -> None:
+        """Repeat what the storage has refused earlier, the positions last."""
+        if self._guard.is_stuck:
+            return
+        self.remove(list(self._undropped))
+        for entry in sorted(self._unstored, key=attrgetter("is_positions")):
+            if not self.store(entry):
+                return
+
+    def _index(self, call: QueuedCall) -> Entry:
+        entry = Entry(call)
+        self._entries.add(entry)
+        if not entry.is_positions:
+            self._actions.add(entry)
+        self.counts[call["subject"]] += 1
+        self._last_order = max(self._last_order, entry.age[0])
+        return entry
+
+    def _forget(self, entry: Entry) -> None:
+        self.counts[entry.call["subject"]] -= entry in self._entries
+        for each in (self._entries, self._actions, self._unstored):
+            each.discard(entry)

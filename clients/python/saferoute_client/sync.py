@@ -1,0 +1,110 @@
+"""The client for programs without `await`. It runs `SafeRoute` on an event loop in a thread."""
+
+import asyncio
+import inspect
+import os
+import threading
+from collections.abc import AsyncIterator, Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from functools import cache, partial
+from typing import Any, Self
+
+from saferoute_client.api import SOS_S, SafeRoute
+from saferoute_client.auth import Auth
+from saferoute_client.listeners import notify
+from saferoute_client.outbox import Outbox
+from saferoute_client.tracked import Tracked
+
+
+@cache
+def _loop_of(_process_id: int) -> asyncio.AbstractEventLoop:
+    """Start a process's loop. A forked worker has not inherited its parent's thread."""
+    loop = asyncio.new_event_loop()
+    threading.Thread(target=loop.run_forever, name="saferoute", daemon=True).start()
+    return loop
+
+
+_starting = threading.Lock()
+
+
+def _run(work: Callable[[], Any], timeout_s: float | None = None) -> Any:
+    """Run a function or coroutine function on the loop, and wait for its result."""
+
+    async def run() -> Any:
+        return await result if inspect.isawaitable(result := work()) else result
+
+    with _starting:
+        loop = _loop_of(os.getpid())
+    future = asyncio.run_coroutine_threadsafe(run(), loop)
+    try:
+        result = future.result(timeout_s)
+    finally:
+        future.cancel()
+    if inspect.isasyncgen(result):
+        return _iterate(result)
+    return Blocking(result) if isinstance(result, Auth | Outbox | Tracked) else result
+
+
+def _iterate(messages: AsyncIterator[Any]) -> Iterator[Any]:
+    # The loop closes the asynchronous generator once this one is discarded.
+    while (message := _run(lambda: anext(messages, None))) is not None:
+        yield message
+
+
+def _in_own_thread(listener: Callable[..., object]) -> Callable[..., object]:
+    """Let a listener block, or use the client, without stopping the loop."""
+    return partial(ThreadPoolExecutor(1).submit, notify, listener)
+
+
+class _Confirming(SafeRoute):
+    """A script shows no state and may never run again, so a stored SOS is not enough for it."""
+
+    async def _await_sos(self, person: str) -> None:
+        await self.outbox.insist(lambda: not self._has_sos(person), SOS_S)
+        self._check_sos(is_unsent=self._has_sos(person))
+
+
+class Blocking:
+    """A part of the client, with methods that block. Each also takes `timeout_s`."""
+
+    _inner: Any
+
+    def __init__(self, inner: object) -> None:
+        object.__setattr__(self, "_inner", inner)
+
+    def __dir__(self) -> list[str]:
+        return dir(self._inner)
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        member = _run(partial(getattr, self._inner, name))
+        if not inspect.ismethod(member):
+            return member
+        if name.startswith("on_"):
+            return lambda listener: _run(partial(member, _in_own_thread(listener)))
+        return lambda *given, timeout_s=None, **named: _run(
+            partial(member, *given, **named), timeout_s
+        )
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        setattr(self._inner, name, _in_own_thread(value) if callable(value) else value)
+
+
+class SyncSafeRoute(Blocking):
+    """`SafeRoute` without `await`. Threads may share it, and it works inside a running loop."""
+
+    def __init__(
+        self, url: str, *, token: str | Callable[[], str] | None = None, **options: Any
+    ) -> None:
+        """Take the options of `SafeRoute`. A `token` function is an ordinary one."""
+        given = partial(asyncio.to_thread, token) if callable(token) else token
+        super().__init__(_Confirming(url, token=given, **options))
+        if options.get("storage") is not None:
+            _run(self._inner.outbox.wake)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
