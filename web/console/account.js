@@ -1,6 +1,7 @@
 // @ts-check
 // Notify a page's modules when somebody signs in or out.
 
+import { api } from "./call.js";
 import { person } from "./session.js";
 import { signInDialog } from "./sign-in.js";
 
@@ -22,6 +23,8 @@ export async function announcePerson() {
     listener(who);
   }
 }
+
+api.auth.onEnded(announcePerson);
 
 /** Open the sign-in dialog if nobody is signed in. Resolves to whether somebody is signed in afterwards. @param {string} why */
 export async function signedIn(why) {

@@ -77,7 +77,7 @@ async function take(fix) {
 async function check() {
   if (!(await isWanted().catch(() => false))) {
     if (sensor !== null) {
-      navigator.geolocation.clearWatch(sensor);
+      navigator.geolocation?.clearWatch(sensor);
     }
     sensor = lastTaken = null;
     unsent = [];
@@ -85,7 +85,7 @@ async function check() {
   }
   if (sensor === null) {
     askedAt = now();
-    sensor = navigator.geolocation.watchPosition((position) => take(noteFix(position)), null, { enableHighAccuracy: true });
+    sensor = navigator.geolocation?.watchPosition((position) => take(noteFix(position)), null, { enableHighAccuracy: true });
   } else if (now() - Math.max(askedAt, lastTaken?.at ?? 0) > HEARTBEAT_MS) {
     askedAt = now();
     await take(await whereAmI());

@@ -4,7 +4,7 @@
 import { rpc } from "./call.js";
 import { metresBetween } from "./geometry.js";
 import { lastFix } from "./position.js";
-import { recall, remember } from "./preferences.js";
+import { recall, recallList, remember } from "./preferences.js";
 
 /**
  * @typedef {object} City
@@ -24,7 +24,7 @@ const NEAR_CITY_M = 100000;
 const MOVED_M = 2000;
 
 /** @type {City[]} */
-let cities = recall("cities") ?? [];
+let cities = recallList("cities") ?? [];
 /** @type {Promise<void> | undefined} */
 let loading;
 /** The last request for the local facts. @type {{here: import("./position.js").Fix | null, done: Promise<any>} | null} */

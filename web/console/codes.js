@@ -12,7 +12,7 @@ const FOLLOW_MS = 1800000;
 
 /** Store until when positions must be sent. @param {number} at When the code was used. */
 async function followAfterCode(at) {
-  await write("after-code", { person: await person(), until: at + FOLLOW_MS }).catch(() => null);
+  await write("after-code", { person: await person(), until: at + FOLLOW_MS });
 }
 
 /**

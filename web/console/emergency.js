@@ -4,7 +4,7 @@
 import { emergencyNumber } from "./city.js";
 import { byId } from "./dom.js";
 import { lastFix } from "./position.js";
-import { recall } from "./preferences.js";
+import { recallList } from "./preferences.js";
 import { clock, t } from "./words.js";
 
 export const isIos = () =>
@@ -14,7 +14,7 @@ export const isIos = () =>
  * Return the cached list of accepted contacts, or null if the server has not sent it yet.
  * @returns {{name: string, phone: string | null}[] | null}
  */
-export const knownContacts = () => recall("contacts");
+export const knownContacts = () => recallList("contacts");
 
 function textLink() {
   const fix = lastFix();

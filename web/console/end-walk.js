@@ -155,7 +155,7 @@ export async function askToEndWalk(arrived) {
 
 /** If the server has refused the queued end of a walk, bring the walk back and say why. Resolves to whether there was such a refusal. */
 export async function showRefusedEnd() {
-  const refused = await read("refused-end").catch(() => null);
+  const refused = await read("refused-end");
   if (!refused || refused.person !== (await person()) || refused.walk.journey_id === shownRefusal) {
     return false;
   }

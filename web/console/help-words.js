@@ -14,6 +14,9 @@ export function headline(alert) {
   if (alert.isSent) {
     return t("help_active");
   }
+  if (["unsent", "failed"].includes(alert.state) && !alert.isKnownUnheard) {
+    return t("help_unconfirmed");
+  }
   const helpers = (alert.recipients ?? []).filter(({ deliveries }) => deliveries.some(({ state }) => state === "acknowledged"));
   if (alert.state === "acknowledged" && helpers.length) {
     return t("help_acknowledged_by", { names: list(helpers.map(({ name }) => name ?? t("somebody"))) });

@@ -19,7 +19,7 @@ import { lastFix, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
 import { person } from "./session.js";
 import { ring } from "./sound.js";
-import { read, remove, write } from "./store.js";
+import { read, write } from "./store.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
 import { number, reason, t } from "./words.js";
 
@@ -32,7 +32,8 @@ const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
 
 /**
  * The current alert, as last returned by the server. Besides the server's states, this page uses its own: sending, unsent, withdrawn,
- * signed_out and failed. The page also adds `isHere`, which is true if the SOS or the walk began on this device.
+ * signed_out and failed. The page also adds `isHere`, which is true if the SOS or the walk began on this device, and
+ * `isKnownUnheard` if nobody can have been alerted. A missing response alone does not prove that.
  * @type {any}
  */
 let alert = null;
@@ -44,6 +45,8 @@ let isEnding = false;
  * request reached the server after the cancellation, it would raise a new alert.
  */
 let followUp = Promise.resolve();
+/** Settles once the newest SOS is in the queue, from which it can then be withdrawn. @type {Promise<unknown>} */
+let queuing = Promise.resolve();
 
 const isOpen = () => OPEN.includes(alert?.state);
 const isUnconfirmed = () => ["sending", "unsent"].includes(alert?.state);
@@ -51,7 +54,7 @@ const isUnconfirmed = () => ["sending", "unsent"].includes(alert?.state);
 /** @param {any} next */
 function show(next) {
   alert = next;
-  (isOpen() ? write("alert", alert) : remove("alert")).catch(() => null);
+  write("alert", isOpen() ? alert : undefined);
   draw();
 }
 
@@ -98,13 +101,24 @@ async function addPosition(id, fix) {
   }
 }
 
-/** Send an SOS with the token of a session that was ended, perhaps by the very person whom she fears. @param {object} call */
-async function callAfterSignOut(call) {
-  const answer = await rpc("raise_sos", call).catch(() => null);
-  if (answer?.told && alert?.state === "signed_out") {
-    show({ state: "signed_out", isSent: true });
+/** Show that the server has an SOS. The token of an ended session can send one, but not follow it. @param {string} id @param {any} answer */
+async function confirm(id, answer) {
+  const next = (await person()) ? answer : { state: "signed_out", isSent: answer.told > 0 };
+  if (alert?.alert_id === id && (isUnconfirmed() || alert.state === "signed_out")) {
+    show({ ...alert, ...next });
   }
 }
+
+/** Send an SOS. Throws only if the queue's further attempts cannot help. @param {any} call */
+async function sendSos(call) {
+  const queued = person().then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
+  queuing = queued.catch(() => null);
+  const isFinal = (error) => error.status === 401 || (!error.isPassing && error.code?.startsWith("SR"));
+  await (await queued).attempt.catch((error) => (isFinal(error) ? Promise.reject(error) : noteUnsent(call.alert_id)));
+}
+
+/** @param {string} id */
+const noteUnsent = (id) => isUnconfirmed() && update(id, { state: "unsent" });
 
 /** @param {"raise_sos" | "raise_drill"} name */
 export async function callForHelp(name = "raise_sos") {
@@ -118,27 +132,20 @@ export async function callForHelp(name = "raise_sos") {
   const fix = lastFix(FRESH_FIX_MS) ?? (drill ? await whereAmI(1500) : null);
   const call = newCall(fix);
   const { alert_id } = call;
-  if (!(await person())) {
-    show({ state: "signed_out", drill });
-    openDialog();
-    whereAmI();
-    if (!drill) {
-      await callAfterSignOut(call);
-    }
-    return;
-  }
-  const sending = drill
-    ? rpc(name, { ...call, accuracy_m: undefined })
-    : outbox.sendSos({ ...call, countdown_s: preference("countdown") }).then(({ attempt }) => attempt);
-  show({ alert_id, raised_at: call.raised_at, state: "sending", drill, isHere: true });
+  const isFirst = !isOpen() || alert.drill;
+  // Nothing is awaited before the dialog opens, and a fault in drawing it cannot stop the SOS.
+  const sending = drill ? rpc(name, { ...call, accuracy_m: undefined }).then((answer) => update(alert_id, answer)) : sendSos(call);
+  show({ alert_id, raised_at: call.raised_at, state: "sending", drill, isHere: true, isKnownUnheard: isFirst && !navigator.onLine });
   openDialog();
-  setTimeout(() => alert?.state === "sending" && !drill && update(alert_id, { state: "unsent" }), SLOW_MS);
-  const locating = fix || drill ? null : whereAmI(20000);
+  setTimeout(() => drill || noteUnsent(alert_id), SLOW_MS);
+  const locating = fix || drill ? null : whereAmI(20000).catch(() => null);
   try {
-    update(alert_id, await sending);
+    await sending;
   } catch (error) {
-    const isQueued = error.isPassing && !drill;
-    update(alert_id, { state: isQueued ? "unsent" : error.status === 401 ? "signed_out" : "failed" });
+    update(alert_id, {
+      state: error.status === 401 ? "signed_out" : "failed",
+      isKnownUnheard: isFirst && !error.isPassing && Boolean(error.code),
+    });
     if (alert?.state === "failed") {
       say(byId("help-trouble"), reason(error));
     }
@@ -189,7 +196,7 @@ async function findAlert() {
   try {
     const [found] = (await rpc("who_can_see_me")).alerts;
     const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
-    const stored = status && (await read("alert").catch(() => null));
+    const stored = status && (await read("alert"));
     if (OPEN.includes(status?.state) && !isOpen()) {
       const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
       const isOfOwnWalk = [tracking.walk, tracking.ended].some(
@@ -225,7 +232,7 @@ async function offerArrival(code) {
 /** @param {"cancel_sos" | "resolve_alert"} name */
 async function end(name) {
   const { alert_id } = alert;
-  const said_at = new Date(now()).toISOString();
+  const said_at = new Date(Math.max(now(), Date.parse(alert.received_at) + 1 || 0)).toISOString();
   const code = inputById("cancel-code").value || undefined;
   say(byId("help-trouble"), "");
   if (recall("hasCode") && !code) {
@@ -244,6 +251,7 @@ async function end(name) {
     // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
     // code that is required to cancel. Only the server can check that code.
     if (isUnconfirmed() && !recall("hasCode")) {
+      await queuing;
       await outbox.withdrawSos(alert_id, said_at);
       show({ state: "withdrawn" });
     } else {
@@ -354,7 +362,8 @@ export async function beginHelp() {
   };
   onPerson((who) => who && Promise.all([refreshHelp(), findAlert()]));
   // Polling cannot confirm a queued SOS if the access token has expired, because only raise_sos accepts such a token.
-  onSosSent((id, answer) => isUnconfirmed() && update(id, answer));
+  onSosSent(confirm);
+  addEventListener("online", () => update(alert?.alert_id, { isKnownUnheard: false }));
   // Only the device that the walker carries may send positions. A computer left open at home would send the contacts there.
   beginAlertPositions(() => isOpen() && !isUnconfirmed() && alert.isHere && !alert.drill);
   let hadEnded = false;
@@ -373,8 +382,10 @@ export async function beginHelp() {
   setInterval(() => document.hidden || findAlert(), FIND_MS);
   document.addEventListener("visibilitychange", () => document.hidden || findAlert());
   currentCity().then(draw);
-  const stored = await read("alert").catch(() => null);
-  alert ??= stored ?? null;
+  const stored = await read("alert");
+  if (!alert && OPEN.includes(stored?.state)) {
+    show({ ...stored, isKnownUnheard: stored.isKnownUnheard && !navigator.onLine });
+  }
   draw();
   await poll();
 }

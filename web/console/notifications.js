@@ -16,7 +16,7 @@ export async function showNotification({ title, body, id, event, link = event?.l
   const isWarning = event?.type === "watch";
   const isAboutContact = event?.type === "contact";
   const isCalm = isAboutContact || (event?.type === "alert" && CALM_EVENTS.includes(event.event));
-  const words = isWarning ? await read("push-words").catch(() => null) : null;
+  const words = isWarning ? await read("push-words") : null;
   await worker.registration.showNotification(title || "Safe Route", {
     body,
     // All warnings use the same tag, so that a new warning replaces the previous one. `renotify` makes the replacement sound and vibrate

@@ -3,15 +3,43 @@
 
 import { api } from "./call.js";
 import { noteCode } from "./codes.js";
-import { read, write } from "./store.js";
+import { read, values, write } from "./store.js";
 
-const ADOPT_MS = 3000;
+const CHECK_MS = 3000;
+const CONFIRM_MS = 30000;
+
+/** What waits for the confirmation of each position, by its time. @type {Map<string, (isConfirmed: boolean) => void>} */
+const unconfirmed = new Map();
 
 export const { outbox } = api;
 
 /** Call `listener` whenever the server confirms an SOS that this page has sent. @param {(id: any, answer: any) => void} listener */
 export function onSosSent(listener) {
   outbox.onOutcome(({ call, answer }) => call.name === "raise_sos" && answer && listener(call.given.alert_id, answer));
+}
+
+/**
+ * Queue a position, and resolve to whether the server confirms it in time. Older calls may still be waiting then.
+ * @param {string} journey_id
+ * @param {import("./client.js").Schemas["Point"]} point
+ * @returns {Promise<boolean>}
+ */
+export async function sendPoint(journey_id, point) {
+  const { recorded_at } = point;
+  const confirmed = new Promise((resolve) => {
+    unconfirmed.set(recorded_at, resolve);
+    setTimeout(resolve, CONFIRM_MS, false);
+  });
+  await outbox.add("record_points", { journey_id, points: [point] });
+  return confirmed.finally(() => unconfirmed.delete(recorded_at));
+}
+
+/** Store that an SOS of the service worker may have got through, for a page that is opened later without a network. */
+async function noteSosAttempt() {
+  const alert = navigator.onLine && (await read("alert"));
+  if (alert?.isKnownUnheard) {
+    await write("alert", { ...alert, isKnownUnheard: false });
+  }
 }
 
 /**
@@ -33,28 +61,29 @@ async function onRefused({ walk, given, person }, { status, code, message, detai
   }
 }
 
-outbox.onOutcome(async ({ call, error, isFinal }) => {
+outbox.onOutcome(async ({ call, answer, error, isFinal }) => {
+  if (call.name === "raise_sos" && "registration" in globalThis) {
+    await noteSosAttempt();
+  } else if (answer && Array.isArray(call.given.points)) {
+    for (const { recorded_at } of call.given.points) {
+      unconfirmed.get(recorded_at)?.(true);
+    }
+  }
   await noteCode(call.given, error);
   if (error && isFinal) {
     await onRefused(call, error);
   }
 });
 
-/** Send what a closed tab has left in the queue, and ask the browser to go on trying after this page has closed. */
+/** Store what the storage has refused, and ask the browser to go on sending the queue after this page has closed. */
 export function keepTrying() {
-  let hasFailed = false;
-  outbox.onOutcome(({ isFinal }) => {
-    hasFailed = !isFinal;
-  });
   setInterval(async () => {
-    // After a failure, the client retries by itself.
-    if (!(await outbox.waiting()).length) {
-      hasFailed = false;
-    } else if (hasFailed || !(await outbox.flush())) {
+    values.catchUp();
+    if ((await outbox.waiting()).length) {
       /** @type {any} */
       const worker = await navigator.serviceWorker?.getRegistration();
       // Ignore a rejection: some browsers allow background sync only for installed apps.
       await worker?.sync?.register("outbox").catch(() => null);
     }
-  }, ADOPT_MS);
+  }, CHECK_MS);
 }

@@ -43,7 +43,7 @@ export function noteFix({ coords, timestamp }) {
 export function whereAmI(limit = 10000) {
   return new Promise((resolve) => {
     const options = { timeout: limit, maximumAge: 15000, enableHighAccuracy: true };
-    navigator.geolocation.getCurrentPosition(
+    navigator.geolocation?.getCurrentPosition?.(
       (position) => resolve(noteFix(position)),
       () => resolve(null),
       options,

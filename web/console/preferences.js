@@ -37,6 +37,12 @@ export function recall(key) {
   }
 }
 
+/** Return a stored list, or null if it is missing or damaged. @param {string} key @returns {any[] | null} */
+export function recallList(key) {
+  const list = recall(key);
+  return Array.isArray(list) && list.every((item) => item instanceof Object) ? list : null;
+}
+
 /** Store a value under `key` in localStorage, or remove the key if the value is null. @param {string} key @param {unknown} value */
 export function remember(key, value) {
   try {

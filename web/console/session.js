@@ -7,7 +7,7 @@ import { device } from "./device.js";
 /** @param {string} path @param {object} given @returns {Promise<any>} */
 const post = (path, given) => api.auth.request("POST", path, given, { token: null });
 
-export const person = () => api.auth.userId();
+export const person = () => api.auth.userId().catch(() => null);
 export const askCode = (address, purpose, language) => api.auth.requestCode({ ...address, purpose, language });
 export const signIn = (address, password) => api.auth.signIn({ ...address, password, device });
 export const signUp = (address, code, password, language) => api.auth.signUp({ ...address, code, password, language, device });

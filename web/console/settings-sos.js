@@ -3,6 +3,7 @@
 
 import { rpc } from "./call.js";
 import { SafeRouteError } from "./client.js";
+import { now } from "./clock.js";
 import { rpcWithCode } from "./codes.js";
 import { byId, inputById, make, say } from "./dom.js";
 import { attempt, onSubmit } from "./forms.js";
@@ -80,7 +81,8 @@ onSubmit("codes", async () => {
 onSubmit("all-clear", async () => {
   say(byId("all-clear-state"), "");
   try {
-    await rpcWithCode("end_all_alerts", { code: inputById("all-clear-code").value.trim() || undefined });
+    const said_at = new Date(now()).toISOString();
+    await rpcWithCode("end_all_alerts", { code: inputById("all-clear-code").value.trim() || undefined, said_at });
     say(byId("all-clear-state"), t("all_clear_done"));
     byId("all-clear-state").scrollIntoView({ block: "center" });
   } finally {

@@ -10,7 +10,7 @@ import { rpc } from "./call.js";
 import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { deadlineOf } from "./due.js";
-import { outbox } from "./outbox.js";
+import { outbox, sendPoint } from "./outbox.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
 import { remember } from "./preferences.js";
 import { keepScreenOn } from "./screen.js";
@@ -163,9 +163,8 @@ async function record(fix) {
   if (!(await person())) {
     return;
   }
-  await outbox.add("record_points", { journey_id: walk.journey_id, points: [await pointOf(fix)] });
-  if ((await outbox.flush()) && fix.accuracy <= GOOD_ACCURACY_M) {
-    tracking.deliveredAt = fix.at;
+  if ((await sendPoint(walk.journey_id, await pointOf(fix))) && fix.accuracy <= GOOD_ACCURACY_M) {
+    tracking.deliveredAt = Math.max(tracking.deliveredAt, fix.at);
     announce();
   }
 }
