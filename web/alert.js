@@ -199,9 +199,9 @@ function showButtons(alert) {
   offer(isOver ? reopening : closing.concat([alert.acknowledged_by_you ? "not_found" : "care", "refresh"]));
 }
 
-// Highlights the step that follows "I'll help": a call to the walker, or to the emergency number if she is under duress.
+// Highlights the step that follows "I'll help": a call to the walker, or to the emergency number if she is under duress or hiding.
 function showNextCall(alert) {
-  var next = isDuress(alert) ? "call-emergency" : "call";
+  var next = isDuress(alert) || alert.silent ? "call-emergency" : "call";
   var isDue = !isOver && alert.acknowledged_by_you;
   ["call", "call-emergency"].forEach(function (id) {
     element(id).className = isDue && id === next ? "action first" : "action";
@@ -229,9 +229,9 @@ function show(alert) {
   // Hide the outcome visually if it repeats the banner. It stays in the page, because it is the element that screen readers announce.
   element("outcome").className = isOver ? "unseen" : "";
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
-  var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone);
+  var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone || alert.silent);
   var doubt = isOutlived(alert) ? words.open_other_alarm : words.unconfirmed;
-  put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(words.next, name) : "");
+  put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(alert.silent ? words.hiding : words.next, name) : "");
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
   showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));
@@ -279,6 +279,9 @@ function ask(name, isByItself) {
         hasNews = true;
       } else if (seen.news) {
         hasNews = false;
+      }
+      if (known && (answer.contact_messages || []).length > (known.contact_messages || []).length) {
+        isConfirming = false; // Another contact may know better.
       }
       known = answer;
       isOver = ["resolved", "cancelled", "lapsed"].indexOf(answer.state) >= 0;

@@ -107,6 +107,7 @@ COMPONENTS: dict[str, Schema] = {
         messages=list_of(record(at=TIME, text=TEXT)),
         contact_messages=list_of(record(at=TIME, text=TEXT, name=nullable(TEXT), is_yours=FLAG)),
         can_reopen=FLAG,
+        silent=FLAG,
         battery_pct=nullable({"type": "number"}),
         **nullables(_WALK, "walk", "first_walk"),
         concern_at=nullable(TIME),

@@ -41,6 +41,15 @@ def test_a_contact_reopens_what_a_contact_has_closed(family, who, text):
     assert "is safe" in read_by("Bea", family.wait(1)), "the second all-clear is told too"
 
 
+def test_her_delayed_all_clear_does_not_end_a_reopened_alarm(family):
+    family.oversleep()
+    alert = family.page(family.mum, "resolve_by_link")["alert_id"]
+    said_at = family.ana.clock()
+    family.wait(5)
+    family.text(family.mum, "NOT SAFE")
+    assert family.ana.rpc("resolve_alert", alert_id=alert, said_at=said_at)["state"] == "active"
+
+
 def test_she_can_end_her_reopened_alarm(family):
     family.oversleep()
     family.text(family.mum, "SAFE")

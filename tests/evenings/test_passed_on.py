@@ -58,6 +58,7 @@ def test_a_contacts_words_are_kept_from_her_phone_and_erased_with_the_alert(fami
         (f"my code is {CANCEL_CODE} just stop it", "my code is **** just stop it"),
         (f"SOS {DURESS_CODE} at 1600 Main St", "SOS **** at 1600 Main St"),
         (f"its {' '.join(CANCEL_CODE)}", "its ****"),
+        ("कोड ११११ है", "कोड **** है"),
         ("HOME 1357", "HOME ****"),
         ("ring the bar on 020 7946 0999", "ring the bar on 020 7946 0999"),
     ],
@@ -117,10 +118,14 @@ def test_words_that_fit_two_alarms_are_shown_only_once_they_have_a_name(family):
     family.bea.presses_sos()
     family.oversleep()
     assert "SAFE and the name" in family.text(family.mum, "she just rang me")
+    assert "Send it again" in family.text(family.mum, "Ana")
     assert "can read" in family.text(family.mum, "Ana just rang me")
     assert words(family, "contact_messages") == ["Ana just rang me"]
     assert family.page(family.mum, about="Bea")["contact_messages"] == []
+    family.text(family.mum, "Ana and Bea left together")
     assert "alarm is closed" in family.text(family.mum, "SAFE Ana")
+    family.text(family.mum, "Ana has lost sight of Bea")
+    assert len(family.page(family.mum, about="Bea")["contact_messages"]) == 2
 
 
 def test_her_words_during_a_silent_alarm_are_shown_and_not_answered(family):

@@ -213,6 +213,7 @@ class ToldAlert(TypedDict):
     messages: list[Message]
     contact_messages: list[ContactMessage]
     can_reopen: bool
+    silent: bool
     battery_pct: float | None
     walk: Walk | None
     first_walk: FirstWalk | None

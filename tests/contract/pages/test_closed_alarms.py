@@ -113,7 +113,7 @@ async def test_a_page_shows_what_a_contact_wrote_and_notices_a_reopening(
     town: Town, phone: Phone
 ) -> None:
     number, page = settle_in(town, phone.walker), phone.page
-    town.call("raise_sos", phone.walker, message="blue van")
+    town.call("raise_sos", phone.walker, message="blue van", silent=True)
     link, reply = town.one(ALARM_LINK, number), "select tasks.note_reply('twilio', %s, %s)"
     town.one(reply, number, "<b>I have her keys</b>")
     end_alert(town, phone.walker, "resolved", "contact")
@@ -122,4 +122,5 @@ async def test_a_page_shows_what_a_contact_wrote_and_notices_a_reopening(
     await phone.check("closed-by-a-contact")
     town.one(reply, number, "NOT SAFE")
     await expect(page.locator(".banner.alarm")).to_be_visible(timeout=15_000)
+    await expect(page.locator("#next")).to_contain_text("may be hiding")
     await phone.check("reopened")

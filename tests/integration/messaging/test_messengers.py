@@ -77,7 +77,7 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
     assert f"{url}/alert#" in alarm["text"]
     assert alarm["markup"] is None
     [button] = alarm["buttons"]
-    assert "did not understand" in bot.write(42, "ok \0 maybe").json()["text"]
+    assert "can read your message" in bot.write(42, "ok \0 maybe").json()["text"]
     assert "no alarm" in bot.press(43, button["callback_data"]).json()["text"]
     assert state(workers, alert_id) == "active"
     for _ in range(2):

@@ -11,6 +11,7 @@ select json_build_object(
     'cause', a.cause, 'concern', a.concern, 'news', a.news,
     'state', a.state,
     'duress', a.is_duress,
+    'silent', a.is_silent,
     'drill', a.is_drill,
     'raised_at', core.called_at(a),
     'received_at', a.raised_at,

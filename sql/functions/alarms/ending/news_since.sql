@@ -19,14 +19,14 @@ begin
                 when e.event in ('raised', 'joined')
                     then (p_is_named and (e.content ->> 'pressed_at')::timestamptz <= p_said_at) is not true
                 when e.event = 'replied' then e.content ->> 'by' = 'walker'
-                else e.event in ('duress', 'called_while_hidden')
+                else e.event in ('duress', 'called_while_hidden', 'reopened')
             end
     );
 end
 $$;
 
 comment on function core.news_since(uuid, timestamptz, boolean, uuid[]) is
-'Returns who has added bad news to an alert since an all-clear was given at p_said_at: walker, watch, both or nobody. '
+'Returns who has added bad news to an alert since an all-clear was given at p_said_at: walker, watch or contact. '
 'An all-clear ends an alert only if nobody has. p_is_named says whether it names this alert, and p_ended_walks are the '
 'walks that it ends. A null time stands for now.';
 grant execute on function core.news_since(uuid, timestamptz, boolean, uuid[]) to saferoute_api;

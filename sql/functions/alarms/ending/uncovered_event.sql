@@ -36,7 +36,7 @@ begin
             where w.user_id = p_alert.user_id and w.state = 'alarm' and (core.alert_of_watch(w)).alert_id = p_alert.alert_id
         ) then 'call_cancelled'
         -- Her count of news has only her own calls, so the time tells whether a watch's alarm is newer.
-        when 'watch' = any(v_newer) then 'outdated'
+        when v_newer <> '{}' then 'outdated'
     end;
 end
 $$;

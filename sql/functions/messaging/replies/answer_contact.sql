@@ -68,7 +68,7 @@ begin
                 'omits_request', not core.may_close_by_reply(v_alert, p_question.contact_id, p_question.news),
                 'template', case
                     when v_result = 'needs_link' then 'reply_close_by_link'
-                    when not v_is_shown then 'reply_unclear_help'
+                    when not v_is_shown or v_alert.is_drill then 'reply_unclear_help'
                     when core.has_acknowledged(v_alert, p_question.contact_id) then 'reply_shown_to_helper'
                     when p_question.kind = 'stand_by' then 'reply_shown_to_bystander'
                     else 'reply_shown_to_contact'

@@ -17,6 +17,7 @@ begin
         array_agg(m.meaning order by m.ordinality) filter (where m.is_match) as meanings,
         count(distinct m.sender || (m.question).user_id) filter (where m.is_match) as people,
         bool_or((m.question).state = 'waiting' or m.event in ('sos', 'not_safe')) filter (where m.is_match) as matters,
+        bool_and(m.is_mentioned and m.event in ('explain', 'doubt')) filter (where m.is_match) as is_for_all,
         bool_or(core.is_good_news(m.meaning) or m.meaning = 'reaction') filter (where m.is_match) as is_calm,
         array_agg((m.question).user_id) filter (where m.is_match or m.sender = 'walker') as user_ids,
         (array_agg(m.question order by m.ordinality) filter (where m.sender = 'walker'))[1] as own,
@@ -24,7 +25,7 @@ begin
     into v_reply
     from core.match_reply(p_channel, p_from, v_text, coalesce(p_at, clock_timestamp())) with ordinality as m;
     v_best := v_reply.questions[1];
-    v_is_ambiguous := v_reply.people > 1 and v_reply.matters;
+    v_is_ambiguous := v_reply.people > 1 and v_reply.matters and not v_reply.is_for_all;
     v_text := coalesce(left(core.without_codes(v_text, p_from, v_reply.user_ids), 1000), '');
 
     -- Whatever else they answer, her words may be bad news about herself. An SOS carries them itself.

@@ -17,7 +17,7 @@ begin
             null, v_link.user_id, v_link.journey_id, 'sos', null, null, p_text, null, false, p_at
         ) ->> 'told' when '0' then 'sos_alone' else 'sos_raised' end;
     elsif p_event in ('arrive', 'check_in') then
-        perform ops.end_walk_by_reply(v_link) where p_event = 'arrive' and v_watch.journey_id is not null;
+        perform ops.end_walk_by_reply(v_link, p_at) where p_event = 'arrive' and v_watch.journey_id is not null;
         v_result := core.answer_warning(v_link, false);
         -- Our warnings do not say which watch they are about.
         perform core.check_in(w.user_id, w.journey_id, clock_timestamp(), false)

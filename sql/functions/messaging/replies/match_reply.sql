@@ -1,5 +1,5 @@
 create or replace function core.match_reply(p_channel text, p_from text, p_text text, p_at timestamptz)
-returns table (question core.questions, sender text, meaning text, event text, is_match boolean)
+returns table (question core.questions, sender text, meaning text, event text, is_match boolean, is_mentioned boolean)
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 set jit = off
@@ -8,7 +8,7 @@ begin
     return query
     with ranked as (
         select
-            o.question, (o.question).*, o.sender, r.meaning, coalesce(a.event, 'explain') as event,
+            o.question, (o.question).*, o.sender, r.meaning, r.is_mentioned, coalesce(a.event, 'explain') as event,
             case
                 when r.is_named then 1
                 when o.sender = 'contact' and not r.is_mentioned
@@ -37,7 +37,7 @@ begin
         ) as a
     )
 
-    select r.question, r.sender, r.meaning, r.event, r.rank = min(r.rank) over ()
+    select r.question, r.sender, r.meaning, r.event, r.rank = min(r.rank) over (), r.is_mentioned
     from ranked as r
     order by
         r.rank asc, array_position('{waiting,open,closed}', r.state) asc, r.is_drill and r.state = 'waiting' asc,

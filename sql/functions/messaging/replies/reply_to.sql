@@ -20,13 +20,14 @@ declare
 begin
     meaning := core.reply_meaning(p_text, p_sender, v_name);
     is_mentioned := (strpos(' ' || v_words, ' ' || v_first_name) > 0) is true;
-    is_named := is_mentioned and (v_asked = meaning or meaning = 'missing');
+    is_named := is_mentioned and (v_asked = meaning and p_question.state = 'waiting' or meaning = 'missing');
     if p_question.kind = 'idle' and v_words = 'help ' then
         meaning := 'help'; -- This word alone is also the carriers' keyword for information.
     elsif v_words in (core.reply_key(v_name), v_first_name) and meaning = 'unclear' and v_asked is not null then
         -- The name completes that reply. It is never an all-clear.
         meaning := case v_asked when 'yes' then 'ok' else nullif(v_asked, 'safe') end;
-        is_named := true;
+        is_named := v_asked not in ('unclear', 'help'); -- We have not kept those words, and need them again.
+        is_mentioned := is_named;
     elsif is_named is not true and strpos(v_words, rtrim(v_first_name)) > 0 then
         is_named := core.whole_reply_meaning(p_text, p_sender, v_name) = meaning
             and core.whole_reply_meaning(p_text, p_sender, null) is null;

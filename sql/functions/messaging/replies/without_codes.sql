@@ -3,16 +3,18 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_text text := translate(p_text, '०१२३४५६७८९٠١٢٣٤٥٦٧٨٩０１２３４５６７８９', repeat('0123456789', 3));
     -- A number that stands alone or beside good news is a code, even if it is mistyped. Any other may be an address.
-    v_is_bare constant boolean := p_text ~ '[0-9]{4}'
-        and core.is_good_news(core.whole_reply_meaning('ok ' || translate(p_text, '0123456789', ''), 'walker', null));
+    v_is_bare constant boolean := v_text ~ '[0-9]{4}'
+        and core.is_good_news(core.whole_reply_meaning('ok ' || translate(v_text, '0123456789', ''), 'walker', null));
     v_number record;
     v_user_ids constant uuid[] := array(select distinct u from unnest(p_user_ids) as u);
 begin
     for v_number in
         select distinct m.parts[1] as typed, translate(m.parts[1], ' .-', '') as digits
         from unnest(array['[0-9]+', '[0-9](?:[ .-]?[0-9])*']) as f (form)
-        cross join regexp_matches(p_text, f.form, 'g') as m (parts)
+        -- The groups of a phone number must not use up the comparisons.
+        cross join regexp_matches(regexp_replace(v_text, '[0-9]([ -]?[0-9]){9,}', '', 'g'), f.form, 'g') as m (parts)
     loop
         continue when length(v_number.digits) not between 4 and 8;
         if v_is_bare or exists (select from unnest(v_user_ids) as u where ops.may_be_code(u, v_number.digits))
@@ -22,10 +24,10 @@ begin
                     and m.template in ('sign_up', 'reset_password', 'verify')
             )
         then
-            p_text := replace(p_text, v_number.typed, '****');
+            v_text := replace(v_text, v_number.typed, '****');
         end if;
     end loop;
-    return p_text;
+    return v_text;
 end
 $$;
 
