@@ -98,7 +98,7 @@ async def test_help_by_the_link_is_retried_and_follows_her_after_the_duress_code
     await page.set_viewport_size({"width": 320, "height": 568})
     await page.context.set_offline(True)
     await phone.tap("I need help")
-    await expect(page.get_by_role("alert")).to_contain_text("Nobody has been alerted yet")
+    await expect(page.get_by_role("alert")).to_contain_text("We can’t confirm that anybody")
     # Any other answer would replace the call for help that is still waiting.
     assert await page.get_by_role("button").all_inner_texts() == ["I need help"]
     assert await page.get_by_label("Your code").is_hidden()
