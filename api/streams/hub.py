@@ -245,7 +245,7 @@ class Hub:
             if subscription.state_seq != NOT_YET and subscription.alert != alert:
                 subscription.alert = alert
                 frame = {"type": "journey_alert", "topic": topic.name, "alert": alert}
-                subscription.watcher.send(0, orjson.dumps(frame))
+                subscription.watcher.send(0, orjson.dumps({**frame, "seq": subscription.seq}))
 
     def _send_inbox_entry(self, topic: Topic, seq: int, payload: bytes) -> None:
         sent, is_behind = 0, False

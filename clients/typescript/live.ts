@@ -9,7 +9,7 @@ import type { Schemas } from "./types.js";
 const SILENCE_MS = 60000;
 /** If a stream has not opened after this long, the client checks whether its `fetch` can stream at all. */
 const OPENING_MS = 2000;
-const MESSAGES = ["alert", "watch", "contact", "position", "state", "snapshot"];
+const MESSAGES = ["alert", "watch", "contact", "position", "state", "snapshot", "journey_alert"];
 /** The close code of a connection that the person's newer ones have displaced. Reconnecting would displace another. */
 const DISPLACED = 4409;
 
@@ -28,6 +28,7 @@ export type Message =
   | Schemas["AlertNews" | "WatchNews" | "ContactNews"]
   | ({ type: "position"; topic: string } & Position)
   | ({ type: "state" } & State)
+  | { type: "journey_alert"; topic: string; seq: number; alert: Snapshot["alert"] }
   | ({ type: "snapshot" } & Snapshot);
 
 export interface LiveOptions {
@@ -111,7 +112,7 @@ export async function* follow(
     for await (const message of connection(http, auth, query, signals)) {
       const kind = message.type === "state" ? "state" : "other";
       if (message.type === "snapshot") seen.state = Math.max(seen.state, message.state_seq ?? 0);
-      else if (message.seq <= seen[kind]) continue;
+      else if (message.type !== "journey_alert" && message.seq <= seen[kind]) continue;
       seen[kind] = Math.max(seen[kind], message.seq ?? 0);
       failures = 0;
       yield message;

@@ -863,7 +863,7 @@ var Calls = class {
 // clients/typescript/live.ts
 var SILENCE_MS = 6e4;
 var OPENING_MS = 2e3;
-var MESSAGES = ["alert", "watch", "contact", "position", "state", "snapshot"];
+var MESSAGES = ["alert", "watch", "contact", "position", "state", "snapshot", "journey_alert"];
 var DISPLACED = 4409;
 function readerOf({ body }) {
   if (body?.getReader && typeof TextDecoder !== "undefined") return body.getReader();
@@ -923,7 +923,7 @@ async function* follow(http, auth, topic, { since, signal }, closed) {
     for await (const message of connection(http, auth, query, signals)) {
       const kind = message.type === "state" ? "state" : "other";
       if (message.type === "snapshot") seen.state = Math.max(seen.state, message.state_seq ?? 0);
-      else if (message.seq <= seen[kind]) continue;
+      else if (message.type !== "journey_alert" && message.seq <= seen[kind]) continue;
       seen[kind] = Math.max(seen[kind], message.seq ?? 0);
       failures = 0;
       yield message;

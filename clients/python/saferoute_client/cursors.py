@@ -1,6 +1,6 @@
 """A watcher's position in a topic, used to drop duplicates and to resume."""
 
-from saferoute_client.messages import Message, Snapshot, State
+from saferoute_client.messages import JourneyAlert, Message, Snapshot, State
 
 
 class Cursor:
@@ -16,6 +16,8 @@ class Cursor:
 
     def admits(self, message: Message) -> bool:
         """Return whether the message is new, and advance the cursor if it is."""
+        if isinstance(message, JourneyAlert):
+            return True
         if isinstance(message, Snapshot):
             self.seq = max(self.seq or 0, message.seq)
             self._state_seq = max(self._state_seq, message.state_seq)

@@ -101,7 +101,17 @@ class Snapshot:
     """The complete message as received."""
 
 
-Message = Alert | Reminder | LostContact | Position | State | Snapshot
+@dataclass(frozen=True, slots=True)
+class JourneyAlert:
+    """A change of `Snapshot.alert`: the walk's alert has begun, changed its cause, or ended."""
+
+    topic: str
+    seq: int
+    """The seq of the latest position."""
+    alert: str | None
+
+
+Message = Alert | Reminder | LostContact | Position | State | Snapshot | JourneyAlert
 
 
 def _time(text: str | None) -> datetime | None:
@@ -190,5 +200,6 @@ READERS: Mapping[str, Callable[[Mapping[str, Any]], Message]] = {
     "position": _position,
     "state": _state,
     "snapshot": _snapshot,
+    "journey_alert": lambda frame: JourneyAlert(frame["topic"], frame["seq"], frame["alert"]),
 }
 """The parser for each frame `type`. Other types are control frames or come from a newer gateway."""

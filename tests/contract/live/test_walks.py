@@ -9,6 +9,8 @@ from typing import Any
 import httpx
 
 from api.rpc.publications import last_key
+from saferoute_client.cursors import Cursor
+from saferoute_client.messages import READERS, JourneyAlert
 from tests.contract.live.conftest import Client, Town, recent
 from tests.support.redis_cluster import TestCluster
 from tests.support.walks import LAT, LON, Walk, at
@@ -103,7 +105,10 @@ def test_an_open_socket_hears_of_an_sos_and_its_end_unless_it_is_silent(
     assert watcher.next()["type"] == "pong"
     call(town, walk, "end_all_alerts")
     call(town, walk, "raise_sos", journey_id=walk.journey_id)
-    assert watcher.next() == {"type": "journey_alert", "topic": topic(walk), "alert": "sos"}
+    frame = watcher.next()
+    message = READERS[frame["type"]](frame)
+    assert message == JourneyAlert(topic(walk), 0, "sos")
+    assert Cursor(0).admits(message), "the client does not take it for a repeated position"
     call(town, walk, "end_all_alerts")
     assert watcher.next()["alert"] is None
 
