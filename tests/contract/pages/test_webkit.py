@@ -200,14 +200,14 @@ def test_an_offline_sos_offers_an_sms_and_is_sent_later(town: Town, phone: WebKi
     phone.sees(STATE, "No connection")
     phone.move(-77.034, 38.9003)
     phone.tap(SOS)
-    phone.sees(DIALOG, "Nobody has been alerted yet")
+    phone.sees(DIALOG, "We can’t confirm that anybody has been alerted")
     assert phone.control("Call 911").get_attribute("href") == "tel:911"
     text = unquote(phone.control("Text my contacts").get_attribute("href"))
     assert text.startswith(f"sms:{number}?body=I need help.")
     assert "38.90030,-77.03400" in text
     phone.check("offline-1-sos")
     phone.driver.refresh()
-    phone.tap("Nobody has been alerted yet")
+    phone.tap("We can’t confirm that anybody has been alerted")
     assert alerts(town, phone) == []
 
     phone.set_offline(False)
