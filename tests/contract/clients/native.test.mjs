@@ -42,6 +42,11 @@ test("a background task sends its position and the SOS of a closed screen", asyn
   assert.deepEqual(await background.outbox.waiting(), []);
   assert.equal((await background.currentAlert()).state, "active");
   assert.equal((await background.live().next()).value.event, "raised");
+  await (await background.currentWalk()).end();
+  await background.call("set_alert_settings", { cancel_code: "1111", duress_code: "2222" });
+  await (await background.currentAlert()).cancel("2222");
+  await background.outbox.flush();
+  await phone.task({ data: { locations: [{ coords: { longitude: 1.0001, latitude: 2, accuracy: 7 }, timestamp: Date.now() }] } });
 });
 
 test("live updates fail clearly with a fetch that cannot stream", async (context) => {
