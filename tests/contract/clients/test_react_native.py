@@ -29,5 +29,7 @@ def test_the_recipe_works_on_an_imitated_phone(cast: Cast, tmp_path: Path) -> No
     run("node", "native.test.mjs", url, cast.token, cast.user_id, folder=tmp_path)
     points = "select count(*) from core.journey_points where user_id = %s"
     assert cast.town.one(points, cast.user_id) == 1
-    hidden = "select count(*) from core.alert_positions where user_id = %s and accuracy_m = 7"
+    hidden = """select count(*)
+        from core.alert_positions as p join core.alerts as a using (alert_id)
+        where a.user_id = %s and a.is_duress and p.accuracy_m = 7"""
     assert cast.town.one(hidden, cast.user_id) == 1, "positions go on after the duress code"

@@ -99,10 +99,8 @@ def test_an_open_socket_hears_of_an_sos_and_its_end_unless_it_is_silent(
     watcher.next()
     watcher.watch(topic(walk))
     call(town, walk, "raise_sos", journey_id=walk.journey_id, silent=True)
-    call(town, walk, "watch_journey", journey_id=walk.journey_id)
-    assert watcher.next()["type"] == "state"
-    watcher.send(ping="nothing else")
-    assert watcher.next()["type"] == "pong"
+    shown = "select alert from live.journey_alerts(array[%s::uuid])"
+    assert town.database.execute(shown, [walk.journey_id]).fetchall() == [(None,)]
     call(town, walk, "end_all_alerts")
     call(town, walk, "raise_sos", journey_id=walk.journey_id)
     frame = watcher.next()
