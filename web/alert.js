@@ -276,7 +276,7 @@ function ask(name, isByItself) {
       if (known && answer.news > known.news) {
         // The question "Is she safe?" was asked before this news.
         isConfirming = false;
-        hasNews = true;
+        hasNews = name !== "resume_by_link";
       } else if (seen.news) {
         hasNews = false;
       }

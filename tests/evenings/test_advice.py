@@ -78,7 +78,7 @@ def test_she_is_not_rung_again_once_she_has_answered(family, text):
 def test_nobody_is_asked_to_call_a_walker_who_may_be_hiding(server, is_hidden):
     family = Family(server, code=True)
     family.oversleep(1)
-    family.sos(silent=True)
+    assert "Do NOT call Ana" in read_by("Mum", family.sos(silent=True))
     if is_hidden:
         family.ana.cancels(forced=True)
     texts = read_by("Mum", family.wait(30))

@@ -107,3 +107,19 @@ def test_a_lost_all_clear_is_sent_again(family, for_good):
     family.text(family.mum, "SAFE")
     assert read_by("Bea", family.wait(5)).count("is safe") == 1
     assert [fact.who for fact in family.evening.record.of("Ana", "lost")] == ["Bea"]
+
+
+def test_thanks_for_an_all_clear_get_a_calm_answer(family):
+    family.oversleep()
+    family.text(family.mum, "SAFE")
+    family.wait(1)
+    assert "NOBODY" not in family.text(family.bea, "Thank god, thanks")
+
+
+def test_a_mother_of_two_is_offered_the_name_of_the_closed_alarm(family):
+    family.bea.invite(family.mum, has_accepted=True)
+    family.bea.presses_sos()
+    family.oversleep()
+    family.text(family.mum, "SAFE Ana")
+    assert "(Ana, Bea)" in family.text(family.mum, "NOT SAFE")
+    assert "for Ana goes on" in family.text(family.mum, "Ana")

@@ -132,3 +132,11 @@ def test_her_words_during_a_silent_alarm_are_shown_and_not_answered(family):
     family.sos(silent=True)
     assert family.text(family.ana, "I'm fine") == ""
     assert words(family)[-1] == "I'm fine"
+
+
+def test_words_that_she_repeats_after_others_are_news_again(family):
+    family.oversleep()
+    texts = ["he is outside", "he has gone", "he is outside"]
+    for text in (*texts, texts[-1]):
+        family.text(family.ana, text)
+    assert (words(family), family.page(family.bea)["news"]) == (texts, 4)

@@ -9,15 +9,18 @@ declare
     v_most constant integer := case when p_contact_id is null then 100 else 30 end;
     -- The key "message" is kept for the walker's own words.
     v_key constant text := case when p_contact_id is null then 'message' else 'text' end;
-    v_content constant jsonb
-        := jsonb_strip_nulls(jsonb_build_object(v_key, p_text, 'contact_id', p_contact_id, 'pressed_at', p_at));
     v_earlier constant text[] := array(
-        select distinct e.content ->> v_key from core.alert_events as e
+        select e.content ->> v_key from core.alert_events as e
         where e.alert_id = p_alert.alert_id and e.content ->> v_key is not null
             and e.content ->> 'contact_id' is not distinct from p_contact_id::text
+        order by e.number desc
     );
+    v_content constant jsonb := jsonb_strip_nulls(jsonb_build_object(
+        v_key, p_text, 'contact_id', p_contact_id, 'pressed_at', p_at,
+        'repetition', nullif(cardinality(array_positions(v_earlier, p_text)), 0)
+    ));
 begin
-    if p_text = any(v_earlier) then
+    if p_text = v_earlier[1] then
         return true; -- A phone may send the same automatic reply to each of our answers.
     elsif p_text = '' or cardinality(v_earlier) >= v_most then
         return false;

@@ -7,12 +7,12 @@ from (
     select min(least((e.content ->> 'pressed_at')::timestamptz, e.at)) as at, e.content ->> 'message' as text
     from core.alert_events as e
     where e.alert_id = p_alert_id and e.event in ('raised', 'joined', 'called_while_hidden', 'replied') and e.content ->> 'message' is not null
-    group by 2
+    group by 2, e.content -> 'repetition'
     order by min(e.number)
     limit 100
 ) as m
 $$;
 
 comment on function core.alert_messages(uuid) is
-'Returns the different messages of an alert''s walker as {at, text}, oldest first. Only the first 100 are listed, so that a flood of later ones cannot displace them.';
+'Returns the different messages of an alert''s walker as {at, text}, oldest first. An SMS that she repeats after other words is listed again. Only the first 100 are listed, so that a flood of later ones cannot displace them.';
 grant execute on function core.alert_messages(uuid) to saferoute_api, saferoute_tasks;

@@ -21,6 +21,8 @@ begin
         return jsonb_build_object('result', v_result);
     elsif p_question.kind = 'all_clear' and p_event in ('explain', 'not_safe') then
         return jsonb_build_object('result', 'ended', 'template', case
+            when 'filler' = all(select c.meaning from core.reply_clauses(p_text, 'contact', null) as c)
+                then 'reply_ended'
             when ops.may_reopen(v_alert, p_question.contact_id) then 'reply_may_reopen' else 'reply_ended_unheard'
         end);
     elsif p_question.state = 'closed' then

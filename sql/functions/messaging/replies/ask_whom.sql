@@ -4,12 +4,14 @@ create or replace function core.ask_whom(
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_may_reopen constant boolean := 'missing' = any(p_meanings);
 begin
     perform core.append_alert_event(q.alert_id, 'asked_which', q.delivery_id, jsonb_build_object(
         'contact_id', q.contact_id, 'meaning', p_meanings[q.ordinality]
     ))
     from unnest(p_questions) with ordinality as q
-    where q.alert_id is not null and q.state = 'waiting';
+    where q.alert_id is not null and (q.state = 'waiting' or v_may_reopen);
 
     select
         '{"result": "which"}' || case
@@ -20,7 +22,7 @@ begin
             else '{}'
         end,
         coalesce(
-            array_agg(q.delivery_id) filter (where q.alert_id is not null and q.state = 'waiting'),
+            array_agg(q.delivery_id) filter (where q.alert_id is not null and (q.state = 'waiting' or v_may_reopen)),
             array_agg(q.delivery_id)
         )
     into answer, delivery_ids

@@ -47,6 +47,9 @@ begin
             where a.user_id = p_alert.user_id and a.ended_at is null and (a.is_silent or a.is_duress)
         );
     end if;
+    if p_alert.is_silent and not p_alert.is_drill and p_delivery.kind in ('alert', 'updated') then
+        v_advice := 'do_not_call_walker';
+    end if;
 
     -- A statement locks every table that it names. The conditions are nested so that an SOS waits for neither table.
     if v_template = 'alert_deviation' then
