@@ -267,6 +267,13 @@ class Story:
         robin.call(
             "record_alert_points", points=[{**self._points()[-1], "recorded_at": minutes_ago(0)}]
         )
+        self.database.execute(
+            """select core.add_alert_text(a, r.contact_id, 'I have her keys', false, null)
+            from core.alerts as a join core.alert_recipients as r using (alert_id)
+            where alert_id = %s""",
+            [alert_id],
+        )
+        self.anybody.call("resume_by_link", token=token)
         news = self.anybody.call("alert_by_link", token=token)["news"]
         self.anybody.call("acknowledge_by_link", token=token, news=news)
         sam.call("acknowledge_alert", **first, news=news)

@@ -39,6 +39,14 @@ def _(cast: Cast) -> Steps:
     cast.press()
 
 
+@case("resume_by_link")
+def _(cast: Cast) -> Steps:
+    link = cast.link_to(cast.alert, cast.id)
+    cast.post("resolve_by_link", link, {}).raise_for_status()
+    yield link
+    assert cast.post("resolve_by_link", {**link, "news": 2}, {}).json()["state"] == "resolved"
+
+
 @case("acknowledge_by_link", "resolve_by_link")
 def _(cast: Cast) -> Steps:
     yield cast.link_to(cast.alert, cast.id)

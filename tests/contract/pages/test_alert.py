@@ -17,6 +17,7 @@ from tests.support.console import Phone
 from tests.support.served_town import Town
 from tests.support.walks import Walk, at, point
 
+NOT_FOUND = "I can’t find them: alert everybody again"
 SAFE = "I reached them, they are safe"
 
 
@@ -189,7 +190,9 @@ async def test_two_contacts_can_acknowledge_more_than_once(town: Town, page: Pag
         await page.goto(link)
         await page.get_by_role("button", name="I’ll help").dblclick()
         await expect(page.get_by_role("status")).to_contain_text("You are responding.")
-        await expect(page.locator("main > button:visible")).to_have_text([SAFE, "Refresh"])
+        await expect(page.locator("main > button:visible")).to_have_text(
+            [SAFE, NOT_FOUND, "Refresh"]
+        )
 
 
 @pytest.mark.webgl
