@@ -37,7 +37,9 @@ where a.atttypid = 'timestamptz'::regtype and a.attnum > 0 and a.attgenerated = 
     and a.attrelid in (select unnest(relations) from core.retentions)
     and a.attrelid <> 'core.journey_points'::regclass
     and (a.attrelid, a.attname) <> ('core.alert_events'::regclass::oid, 'at')
-group by 1
+group by a.attrelid
+-- These updates are noted as manual changes, so the notes must grow older last.
+order by a.attrelid::regclass::text ~ 'manual_', 1
 """
 DETACHED = "period not in (select inhrelid from pg_inherits)"
 TABLES = """
