@@ -24,6 +24,16 @@ OscillatorNode.prototype.start = () => signals.push("tone");
 OscillatorNode.prototype.stop = () => null;
 speechSynthesis.speak = ({text}) => signals.push(text);
 """
+# Chromium sometimes ends its emulation of being offline some milliseconds before a page unloads.
+# That page would then hear `online`, and could send its queue.
+STAY_OFFLINE = """{
+  let leavesOffline = false;
+  addEventListener("online", (event) => leavesOffline && event.stopImmediatePropagation());
+  addEventListener("beforeunload", () => {
+    leavesOffline = !navigator.onLine;
+    if (leavesOffline) window.fetch = () => Promise.reject(new TypeError("Failed to fetch"));
+  });
+}"""
 # Fakes the push subscription, because the browser must not reach its vendor's push service.
 PUSH_SERVICE = """
 PushManager.prototype.subscribe = async ({applicationServerKey}) => ({toJSON: () => ({
@@ -80,6 +90,7 @@ async def page(browser: Browser, town: Town, request: pytest.FixtureRequest) -> 
     context = await browser.new_context(locale="en-GB", timezone_id="Asia/Kolkata")
     if not request.node.get_closest_marker("webgl"):
         await context.add_init_script(ONLY_2D)
+    await context.add_init_script(STAY_OFFLINE)
     context.set_default_timeout(PATIENCE_S * 1000)
     page = await context.new_page()
     asked: list[str] = []
