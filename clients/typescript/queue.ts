@@ -4,6 +4,9 @@ import { nextNumber } from "./ids.js";
 import { isPositions, isSos } from "./order.js";
 import type { QueuedCall, Storage } from "./storage.js";
 
+/** Deleting a file can take 4 ms. A thousand deletions at once would exceed WRITE_MS, and the reads of an SOS would wait behind them. */
+const DROPS_AT_ONCE = 10;
+
 const isIntact = (row: QueuedCall | null) => typeof row?.name === "string" && row.given && typeof row.given === "object";
 const byAge = (a: QueuedCall, b: QueuedCall) => (a.order ?? 0) - (b.order ?? 0) || (a.id ?? 0) - (b.id ?? 0);
 
@@ -19,6 +22,8 @@ export class Queue {
   readonly #storing = new Map<QueuedCall, Promise<boolean>>();
   /** The removed calls that the storage may still list, with the tick of their removal. */
   readonly #removed = new Map<QueuedCall, number>();
+  /** The ids that are being dropped. A load still lists them, and must not drop them again. */
+  readonly #dropping = new Set<number>();
   readonly #pressedHere = new WeakSet<QueuedCall>();
   readonly #reading = guard();
   readonly #writing = guard();
@@ -113,8 +118,15 @@ export class Queue {
   }
 
   async #drop(calls: QueuedCall[]): Promise<void> {
-    const ids = calls.flatMap(({ id }) => id ?? []);
-    if (ids.length) await this.#writing(() => Promise.all(ids.map((id) => this.#storage.drop(id))), WRITE_MS);
+    const ids = calls.flatMap(({ id }) => id ?? []).filter((id) => !this.#dropping.has(id));
+    const step = this.#storage.dropsAtOnce ?? DROPS_AT_ONCE;
+    for (const id of ids) this.#dropping.add(id);
+    for (let from = 0; from < ids.length; from += step) {
+      const dropSome = () => Promise.all(ids.slice(from, from + step).map((id) => this.#storage.drop(id)));
+      // After a failure, the next load drops the rest.
+      if (!(await this.#writing(dropSome, WRITE_MS))) break;
+    }
+    for (const id of ids) this.#dropping.delete(id);
   }
 
   /** Merge a list that was read from the tick `began` on, and so may lack this client's later changes. */

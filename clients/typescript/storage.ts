@@ -28,6 +28,8 @@ export interface Storage {
   drop(id: number): Promise<unknown>;
   /** Run `work` under a named lock. It spares the clients of one storage from sending a call twice. */
   lock?<T>(name: string, work: () => Promise<T>): Promise<T>;
+  /** @internal How many calls may be dropped in parallel, if the storage combines them into one write. */
+  dropsAtOnce?: number;
   /** @internal Return a copy of the access token from another place, null if nobody is signed in, or undefined if that is unknown. */
   spareToken?(): { access: string; person: string } | null | undefined;
 }
@@ -76,6 +78,7 @@ function storageOf(contents: () => Promise<Contents>, change: <T>(act: (contents
       }),
     all: async () => Object.values((await contents()).calls).map(unpacked),
     drop: (id) => change(({ calls }) => delete calls[id]),
+    dropsAtOnce: Infinity,
   };
 }
 

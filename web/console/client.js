@@ -598,7 +598,8 @@ function storageOf(contents, change) {
       return id;
     }),
     all: async () => Object.values((await contents()).calls).map(unpacked),
-    drop: (id) => change(({ calls }) => delete calls[id])
+    drop: (id) => change(({ calls }) => delete calls[id]),
+    dropsAtOnce: Infinity
   };
 }
 var savingText = mutex(1e3);
@@ -1012,6 +1013,7 @@ var Order = class {
 };
 
 // clients/typescript/queue.ts
+var DROPS_AT_ONCE = 10;
 var isIntact = (row) => typeof row?.name === "string" && row.given && typeof row.given === "object";
 var byAge = (a, b) => (a.order ?? 0) - (b.order ?? 0) || (a.id ?? 0) - (b.id ?? 0);
 var Queue = class {
@@ -1026,6 +1028,8 @@ var Queue = class {
   #storing = /* @__PURE__ */ new Map();
   /** The removed calls that the storage may still list, with the tick of their removal. */
   #removed = /* @__PURE__ */ new Map();
+  /** The ids that are being dropped. A load still lists them, and must not drop them again. */
+  #dropping = /* @__PURE__ */ new Set();
   #pressedHere = /* @__PURE__ */ new WeakSet();
   #reading = guard();
   #writing = guard();
@@ -1105,8 +1109,14 @@ var Queue = class {
     if (call.given === given) this.#unstored.delete(call);
   }
   async #drop(calls) {
-    const ids = calls.flatMap(({ id }) => id ?? []);
-    if (ids.length) await this.#writing(() => Promise.all(ids.map((id) => this.#storage.drop(id))), WRITE_MS);
+    const ids = calls.flatMap(({ id }) => id ?? []).filter((id) => !this.#dropping.has(id));
+    const step = this.#storage.dropsAtOnce ?? DROPS_AT_ONCE;
+    for (const id of ids) this.#dropping.add(id);
+    for (let from = 0; from < ids.length; from += step) {
+      const dropSome = () => Promise.all(ids.slice(from, from + step).map((id) => this.#storage.drop(id)));
+      if (!await this.#writing(dropSome, WRITE_MS)) break;
+    }
+    for (const id of ids) this.#dropping.delete(id);
   }
   /** Merge a list that was read from the tick `began` on, and so may lack this client's later changes. */
   #merge(listed, began) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
-import { SafeRoute } from "../../../clients/typescript/dist/index.js";
+import { memoryStorage, SafeRoute } from "../../../clients/typescript/dist/index.js";
 
 const [url, token] = process.argv.slice(2);
 let isOnline = false;
@@ -59,4 +59,22 @@ test("an SOS that is given a click event still arrives", async () => {
   event.target = event;
   await api.sos(event);
   assert.deepEqual(await recover("name"), ["raise_sos"]);
+});
+
+test("a long queue leaves the storage in small steps, and each call only once", async () => {
+  const memory = memoryStorage();
+  let [running, most, drops] = [0, 0, 0];
+  const { read, write, remove, put, all } = memory;
+  async function drop(id) {
+    most = Math.max(most, ++running);
+    if (++drops === 50) await slow.outbox.waiting();
+    await new Promise(setImmediate);
+    await memory.drop(id);
+    running--;
+  }
+  const slow = new SafeRoute(url, { token, storage: { read, write, remove, put, all, drop } });
+  slow.close();
+  for (let n = 0; n < 110; n++) await slow.outbox.add("record_alert_points", { points: [{ recorded_at: api.time(-n), lon: 1, lat: 2 }] });
+  assert(await slow.outbox.flush());
+  assert.deepEqual({ most, drops }, { most: 10, drops: 110 });
 });
