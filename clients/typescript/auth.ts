@@ -1,6 +1,6 @@
 /** Sign a person in and out, and renew their tokens. */
 import { SafeRouteError } from "./errors.js";
-import { FIRST_READ_MS, storageError } from "./guard.js";
+import { FIRST_READ_MS } from "./guard.js";
 import { type Http, retrying } from "./http.js";
 import { Provider, subjectOf, type Token } from "./provider.js";
 import { locked, type Storage } from "./storage.js";
@@ -17,13 +17,21 @@ const ENDED = /^(SR041|SR230)$/;
 const REFUSED = /^(PGRST30.|SR041|SR230)$/;
 
 const hasCode = (error: unknown, codes: RegExp) => error instanceof SafeRouteError && codes.test(error.code);
+/** The status is 401, because signing in helps and a better network does not. */
+const unreadable = () => new SafeRouteError(401, "", "The storage of this device cannot be read. Sign in again.");
+
+/** What the queue does at a change of account. */
+interface Hooks {
+  afterSignIn(): void;
+  beforeSignOut(): Promise<unknown> | undefined;
+}
 
 export class Auth {
   readonly #http: Http;
   readonly #storage: Storage;
   readonly #values: Values;
   readonly #provider: Provider | undefined;
-  readonly #onSignIn: () => void;
+  readonly #hooks: Hooks;
   readonly #listeners: ((person: string | null) => unknown)[] = [];
   /** The access token of the last session seen. It carries an SOS if the storage is erased. */
   #lastAccess: string | undefined;
@@ -32,12 +40,12 @@ export class Auth {
   #renewal: Promise<string | null> | undefined;
 
   /** @internal */
-  constructor(http: Http, storage: Storage, values: Values, given: Token | undefined, onSignIn: () => void) {
+  constructor(http: Http, storage: Storage, values: Values, given: Token | undefined, hooks: Hooks) {
     this.#http = http;
     this.#storage = storage;
     this.#values = values;
     this.#provider = given === undefined ? undefined : new Provider(given, values);
-    this.#onSignIn = onSignIn;
+    this.#hooks = hooks;
     // Read the session now, because the storage may have failed by the time of an SOS.
     this.knownOwner().catch(() => null);
   }
@@ -69,12 +77,14 @@ export class Auth {
       await Promise.all([this.#values.write("session", undefined), this.#keep(tokens)]);
     }
     await this.#values.write("ended-session", undefined);
-    this.#onSignIn();
+    this.#hooks.afterSignIn();
     return tokens.user_id;
   }
 
   /** Forget the session, the walk and the alert, and resolve to whether the storage has too. Queued calls wait for her next sign-in. */
   async signOut(): Promise<boolean> {
+    const sending = this.#hooks.beforeSignOut();
+    if (sending) await sending;
     this.#provider?.forget();
     const session = await this.#values.peek<Session>("session");
     // The empty token tells the other tabs that she has left, and that the storage was not merely erased.
@@ -156,7 +166,7 @@ export class Auth {
       if (person && person !== caller.person) throw new SafeRouteError(401, "", "Somebody else has signed in since this call was made.");
       return send(token);
     };
-    let token = (isSos && (await this.#lastToken())) || (await this.token());
+    let token = (isSos && caller.person && (await this.#lastToken())) || (await this.token());
     try {
       return await sendAsCaller(token).catch(async (error) => {
         const renewed = token && hasCode(error, REFUSED) && (await this.token(token));
@@ -177,7 +187,7 @@ export class Auth {
   }
 
   async #renew({ refresh, access }: Session): Promise<string | null> {
-    if (refresh === "") throw storageError();
+    if (refresh === "") throw unreadable();
     // Another tab may have renewed the session, or she may have signed out.
     const isCurrent = async () => (await this.#session())?.access === access;
     try {
@@ -205,7 +215,7 @@ export class Auth {
   }
 
   async #session(): Promise<Session | undefined> {
-    const session = await this.#values.read<Session>("session");
+    const session = await this.#values.read<Session>("session").catch(() => Promise.reject(unreadable()));
     if (session) {
       this.#lastAccess = session.access;
     } else if (this.#lastAccess) {

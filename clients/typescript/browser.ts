@@ -1,4 +1,5 @@
 /** Storage in IndexedDB, which a site's tabs and its service worker share. */
+import { Spare, sessionOf } from "./spare.js";
 import type { Storage } from "./storage.js";
 import type { Session } from "./values.js";
 
@@ -37,34 +38,10 @@ function open(name: string): Promise<IDBDatabase> {
   });
 }
 
-/** Keep a copy of the access token in localStorage, so that a page whose database does not open can still call for help. */
-function spareOf(name: string) {
-  const key = `${name}.spare-token`;
-  return {
-    read() {
-      try {
-        return JSON.parse(localStorage.getItem(key) ?? "");
-      } catch {
-        return undefined;
-      }
-    },
-    write(session: Session | undefined) {
-      try {
-        const text = JSON.stringify(session ? { access: session.access, person: session.person } : null);
-        // If there is no room for the new token, the last person's must not stay.
-        localStorage.removeItem(key);
-        localStorage.setItem(key, text);
-      } catch {
-        // A service worker has no localStorage, and a browser may forbid it.
-      }
-    },
-  };
-}
-
 /** Keep everything in the IndexedDB database of this name. */
 export function browserStorage(name: string): Storage {
   let opening: Promise<IDBDatabase> | undefined;
-  const spare = spareOf(name);
+  const spare = new Spare(name);
   async function transact<T>(store: string, mode: IDBTransactionMode, act: (store: IDBObjectStore) => IDBRequest): Promise<T> {
     opening ??= open(name);
     const transaction = (await opening).transaction(store, mode);
@@ -97,23 +74,23 @@ export function browserStorage(name: string): Storage {
   return {
     async read(key) {
       const value = await run<Session | undefined>("kept", "readonly", (kept) => kept.get(key));
-      if (key !== "session" || !value?.access) return value;
-      const copy = spare.read();
-      // The database was broken when she signed out, and her session must not come back.
-      if (copy !== undefined && copy?.person !== value.person) return undefined;
+      if (key !== "session" || (value && !value.access)) return value;
+      const copy = spare.token();
+      // If the two differ, the database may have failed while she signed in or out. The earlier session must not come back.
+      if (copy !== undefined && copy?.person !== value?.person) return copy?.isOnlyCopy ? sessionOf(copy) : undefined;
       // An earlier version or the service worker may have stored the session.
-      if (copy?.access !== value.access) spare.write(value);
+      if (value && (copy?.isOnlyCopy || copy?.access !== value.access)) spare.setToken(value);
       return value;
     },
     write(key, value) {
-      if (key === "session") spare.write(value as Session);
+      if (key === "session") spare.setToken(value as Session, true);
       return run("kept", "readwrite", (kept) => kept.put(value, key));
     },
     remove(key) {
-      if (key === "session") spare.write(undefined);
+      if (key === "session") spare.setToken(undefined);
       return run("kept", "readwrite", (kept) => kept.delete(key));
     },
-    spareToken: spare.read,
+    spare,
     put: (call) => run("outbox", "readwrite", (outbox) => outbox.put(call)),
     all: () => run("outbox", "readonly", (outbox) => outbox.getAll()),
     drop: (id) => run("outbox", "readwrite", (outbox) => outbox.delete(id)),

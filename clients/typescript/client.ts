@@ -9,6 +9,7 @@ import { follow, type LiveOptions, type Message } from "./live.js";
 import { Outbox } from "./outbox.js";
 import type { Token } from "./provider.js";
 import { memoryStorage, type QueuedCall, type Storage } from "./storage.js";
+import { within } from "./timing.js";
 import type { Saved } from "./tracked.js";
 import type { Answer, Arguments, Given, Name, Schemas } from "./types.js";
 import { Values } from "./values.js";
@@ -23,6 +24,8 @@ export interface Options extends HttpOptions {
 
 /** A position that is older than this is not passed off as that of an SOS. */
 const FRESH_MS = 30000;
+/** An SOS delays signing out by this long at most. */
+const SIGN_OUT_MS = 3000;
 
 /** Some builds of Hermes have no `Intl`. */
 function timeZone(): string | null {
@@ -42,6 +45,8 @@ export class SafeRoute {
   readonly #values: Values;
   readonly #subjects = new Map<string, Walk | Alert>();
   readonly #closing = new AbortController();
+  /** The newest SOS, until its first attempt has ended. Signing out waits for it, or the SOS would be left without a token. */
+  #pressing: Promise<unknown> | undefined;
 
   constructor(url: string, options: Options = {}) {
     this.#http = new Http(url, options);
@@ -50,7 +55,7 @@ export class SafeRoute {
     this.#values = new Values(storage);
     this.#http.keepClockIn(this.#values);
     const wake = () => this.outbox.wake();
-    this.auth = new Auth(this.#http, storage, this.#values, options.token, wake);
+    this.auth = new Auth(this.#http, storage, this.#values, options.token, { afterSignIn: wake, beforeSignOut: () => this.#pressing });
     this.#calls = new Calls(this.#http, this.auth);
     this.outbox = new Outbox({
       storage,
@@ -92,7 +97,19 @@ export class SafeRoute {
   }
 
   /** Call for help. Resolves as soon as the SOS is stored and on its way. */
-  async sos(given: Sos = {}): Promise<Alert> {
+  sos(given: Sos = {}): Promise<Alert> {
+    const alert = this.#press(given);
+    const pressing = within(
+      SIGN_OUT_MS,
+      alert.then(() => this.outbox.firstAttempt).catch(() => null),
+    ).then(() => {
+      if (this.#pressing === pressing) this.#pressing = undefined;
+    });
+    this.#pressing = pressing;
+    return alert;
+  }
+
+  async #press(given: Sos): Promise<Alert> {
     const pressedAt = Date.now();
     const person = await this.auth.requireOwner();
     const raised_at = this.time((pressedAt - Date.now()) / 1000);

@@ -52,8 +52,8 @@ export class Outbox {
   readonly #order = new Order();
   readonly #drains = LANES.map((lane) => coalesced(mutex(), () => this.#drain(lane)));
   readonly #listeners: ((outcome: Outcome) => unknown)[] = [];
-  /** The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
-  #firstAttempt: Promise<unknown> | undefined;
+  /** @internal The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
+  firstAttempt: Promise<unknown> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Sends what an earlier run has left, unless the app flushes first. */
   readonly #start = setTimeout(() => this.wake());
@@ -157,7 +157,7 @@ export class Outbox {
   async #press(call: QueuedCall): Promise<{ attempt: Promise<Answer<"raise_sos">> }> {
     const storing = [this.queue.add(call), this.#withdrawAllClears(call)];
     const sending = this.#send({ call, parts: [call] });
-    this.#firstAttempt = within(RETRY_MS, sending);
+    this.firstAttempt = within(RETRY_MS, sending);
     this.#retryLater(true);
     const attempt = sending.then(({ answer, error, isFinal }) => {
       if (isFinal) this.#sendSoon();
@@ -225,7 +225,7 @@ export class Outbox {
       }
     };
     if (lane === "sos") {
-      await this.#firstAttempt;
+      await this.firstAttempt;
       await run();
       // Without a connection nothing else is tried, so that the SOS is the first call to get through.
       return !(failed.size && this.#isOffline);

@@ -8,7 +8,7 @@ import type { Values } from "./values.js";
  */
 const ASK_MS = 2000;
 
-export type Token = string | (() => string | Promise<string>);
+export type Token = string | (() => string | null | Promise<string | null>);
 
 /** Return the subject of a JWT without verifying it, or null. */
 export function subjectOf(token: string | null | undefined): string | null {
@@ -28,6 +28,8 @@ export class Provider {
   #answered = 0;
   /** Who has signed out. The function may still give her token for a while, so no call is assumed to be hers. */
   #left: string | null = null;
+  /** Whether the function has given a token, and now gives none. Its person has then signed out at the identity provider. */
+  #hasNobody = false;
 
   constructor(given: Token, values: Values) {
     this.#given = given;
@@ -40,6 +42,7 @@ export class Provider {
     const number = ++this.#asked;
     const token = await this.#given();
     // A slow answer may be from before a change of account.
+    if (number > this.#answered) this.#hasNobody = !token && this.last !== null;
     if (token && number > this.#answered) {
       const person = subjectOf(token);
       if (person !== subjectOf(this.last) && person !== this.#left) this.#values.write("token-owner", person ?? undefined);
@@ -56,9 +59,10 @@ export class Provider {
   /** Ask who is present. */
   async owner(): Promise<string | null> {
     const asking = this.token().catch(() => null);
-    const known = this.knownOwner().then((person) => (person === this.#left ? null : person));
-    const token = (await within(ASK_MS, asking)) ?? ((await known) ? null : await asking);
-    return token ? subjectOf(token) : known;
+    const known = this.knownOwner();
+    const assumed = () => known.then((person) => (this.#hasNobody || person === this.#left ? null : person));
+    const token = (await within(ASK_MS, asking)) ?? ((await assumed()) ? null : await asking);
+    return token ? subjectOf(token) : assumed();
   }
 
   /** Note that a person has made a call, and so is really there. */

@@ -35,6 +35,10 @@ export class Queue {
   constructor(storage: Storage, onGone: (calls: QueuedCall[]) => unknown) {
     this.#storage = storage;
     this.#onGone = onGone;
+    for (const call of storage.spare?.calls().filter(isIntact) ?? []) {
+      this.#index(call);
+      if (call.id === undefined) this.#unstored.add(call);
+    }
   }
 
   get isLoaded(): boolean {
@@ -71,6 +75,7 @@ export class Queue {
   async store(call: QueuedCall): Promise<boolean> {
     if (!this.#calls.has(call)) return true;
     this.#unstored.add(call);
+    this.#copyToSpare(call);
     const put = () => this.#writing(() => this.#put(call), WRITE_MS);
     // A second write needs the id that the first returns.
     const storing = this.#storing.get(call)?.then(put) ?? put();
@@ -115,6 +120,12 @@ export class Queue {
     }
     this.#calls.set(call, ++this.#tick);
     if (call.given === given) this.#unstored.delete(call);
+    // With the id, a later page can tell that another client has sent the call.
+    this.#copyToSpare(call);
+  }
+
+  #copyToSpare(call: QueuedCall): void {
+    if (this.#actions.has(call)) this.#storage.spare?.put(call);
   }
 
   async #drop(calls: QueuedCall[]): Promise<void> {
@@ -173,7 +184,7 @@ export class Queue {
 
   #forget(call: QueuedCall): void {
     if (!this.#calls.delete(call)) return;
-    this.#actions.delete(call);
+    if (this.#actions.delete(call)) this.#storage.spare?.drop(call);
     this.#unstored.delete(call);
     this.#counts.set(call.subject, (this.#counts.get(call.subject) ?? 0) - 1);
   }

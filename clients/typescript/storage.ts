@@ -1,4 +1,5 @@
 /** Store the session, the queue, and the current walk and alert across restarts of the app. */
+import type { Spare } from "./spare.js";
 import { coalesced, mutex, within } from "./timing.js";
 import type { Given } from "./types.js";
 
@@ -30,8 +31,8 @@ export interface Storage {
   lock?<T>(name: string, work: () => Promise<T>): Promise<T>;
   /** @internal How many calls may be dropped in parallel, if the storage combines them into one write. */
   dropsAtOnce?: number;
-  /** @internal Return a copy of the access token from another place, null if nobody is signed in, or undefined if that is unknown. */
-  spareToken?(): { access: string; person: string } | null | undefined;
+  /** @internal A second place for the access token and for the calls other than positions. */
+  spare?: Spare;
 }
 
 /** Run `work` once, under a storage's lock if that can be had in time. */

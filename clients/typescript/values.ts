@@ -1,5 +1,6 @@
 /** The stored values, with a copy in memory that stands in while the storage fails. */
 import { FIRST_READ_MS, guard, storageError, WRITE_MS } from "./guard.js";
+import { sessionOf } from "./spare.js";
 import type { Storage } from "./storage.js";
 
 /** This is the longest that a hanging storage delays an SOS. */
@@ -76,13 +77,13 @@ export class Values {
 
   /** The spare token serves a page that could never read its session, and tells if another tab has changed the account. */
   #useSpare(): void {
-    const spare = this.#storage.spareToken?.();
+    const spare = this.#storage.spare?.token();
     if (spare === null) {
       this.#known.set("session", undefined);
       this.#known.set("ended-session", this.#known.get("ended-session") ?? "");
     } else if (spare && spare.person !== (this.#known.get("session") as Session | undefined)?.person) {
       this.#unstored.delete("session");
-      this.#known.set("session", { ...spare, refresh: "", ends: Infinity });
+      this.#known.set("session", sessionOf(spare));
     }
   }
 }

@@ -1,5 +1,45 @@
 // Generated from clients/typescript by `make clients`. Do not edit.
 
+// clients/typescript/spare.ts
+function ifPossible(work) {
+  try {
+    return work();
+  } catch {
+    return void 0;
+  }
+}
+var read = (key) => ifPossible(() => JSON.parse(localStorage.getItem(key) ?? ""));
+var write = (key, value) => ifPossible(() => localStorage.setItem(key, JSON.stringify(value)));
+var remove = (key) => ifPossible(() => localStorage.removeItem(key));
+var Spare = class {
+  #tokenKey;
+  #callPrefix;
+  constructor(name) {
+    this.#tokenKey = `${name}.spare-token`;
+    this.#callPrefix = `${name}.spare-call.`;
+  }
+  /** Return the access token, null if the person has signed out, or undefined if neither is known. */
+  token() {
+    return read(this.#tokenKey);
+  }
+  setToken(session, isOnlyCopy = false) {
+    remove(this.#tokenKey);
+    write(this.#tokenKey, session ? { access: session.access, person: session.person, isOnlyCopy } : null);
+  }
+  calls() {
+    const keys = ifPossible(() => Object.keys(localStorage)) ?? [];
+    return keys.filter((key) => key.startsWith(this.#callPrefix)).map(read);
+  }
+  /** Copy a call, unless it has her code. If the service worker sends the call, its copy stays until a page is opened. */
+  put(call) {
+    if (call.order && !call.given.code) write(this.#callPrefix + call.order, call);
+  }
+  drop(call) {
+    remove(this.#callPrefix + call.order);
+  }
+};
+var sessionOf = ({ access, person }) => ({ access, person, refresh: "", ends: Infinity });
+
 // clients/typescript/browser.ts
 var STEAL_AFTER_MS = 2e4;
 var HANGS_AFTER_MS = 3e3;
@@ -29,29 +69,9 @@ function open(name) {
     request.onerror = () => reject(request.error);
   });
 }
-function spareOf(name) {
-  const key = `${name}.spare-token`;
-  return {
-    read() {
-      try {
-        return JSON.parse(localStorage.getItem(key) ?? "");
-      } catch {
-        return void 0;
-      }
-    },
-    write(session) {
-      try {
-        const text = JSON.stringify(session ? { access: session.access, person: session.person } : null);
-        localStorage.removeItem(key);
-        localStorage.setItem(key, text);
-      } catch {
-      }
-    }
-  };
-}
 function browserStorage(name) {
   let opening;
-  const spare = spareOf(name);
+  const spare = new Spare(name);
   async function transact(store, mode, act) {
     opening ??= open(name);
     const transaction = (await opening).transaction(store, mode);
@@ -82,21 +102,21 @@ function browserStorage(name) {
   return {
     async read(key) {
       const value = await run("kept", "readonly", (kept) => kept.get(key));
-      if (key !== "session" || !value?.access) return value;
-      const copy2 = spare.read();
-      if (copy2 !== void 0 && copy2?.person !== value.person) return void 0;
-      if (copy2?.access !== value.access) spare.write(value);
+      if (key !== "session" || value && !value.access) return value;
+      const copy2 = spare.token();
+      if (copy2 !== void 0 && copy2?.person !== value?.person) return copy2?.isOnlyCopy ? sessionOf(copy2) : void 0;
+      if (value && (copy2?.isOnlyCopy || copy2?.access !== value.access)) spare.setToken(value);
       return value;
     },
     write(key, value) {
-      if (key === "session") spare.write(value);
+      if (key === "session") spare.setToken(value, true);
       return run("kept", "readwrite", (kept) => kept.put(value, key));
     },
     remove(key) {
-      if (key === "session") spare.write(void 0);
+      if (key === "session") spare.setToken(void 0);
       return run("kept", "readwrite", (kept) => kept.delete(key));
     },
-    spareToken: spare.read,
+    spare,
     put: (call) => run("outbox", "readwrite", (outbox) => outbox.put(call)),
     all: () => run("outbox", "readonly", (outbox) => outbox.getAll()),
     drop: (id) => run("outbox", "readwrite", (outbox) => outbox.delete(id)),
@@ -529,6 +549,8 @@ var Provider = class {
   #answered = 0;
   /** Who has signed out. The function may still give her token for a while, so no call is assumed to be hers. */
   #left = null;
+  /** Whether the function has given a token, and now gives none. Its person has then signed out at the identity provider. */
+  #hasNobody = false;
   constructor(given, values) {
     this.#given = given;
     this.#values = values;
@@ -538,6 +560,7 @@ var Provider = class {
     if (typeof this.#given === "string") return this.#given;
     const number = ++this.#asked;
     const token = await this.#given();
+    if (number > this.#answered) this.#hasNobody = !token && this.last !== null;
     if (token && number > this.#answered) {
       const person = subjectOf(token);
       if (person !== subjectOf(this.last) && person !== this.#left) this.#values.write("token-owner", person ?? void 0);
@@ -552,9 +575,10 @@ var Provider = class {
   /** Ask who is present. */
   async owner() {
     const asking = this.token().catch(() => null);
-    const known = this.knownOwner().then((person) => person === this.#left ? null : person);
-    const token = await within(ASK_MS, asking) ?? (await known ? null : await asking);
-    return token ? subjectOf(token) : known;
+    const known = this.knownOwner();
+    const assumed = () => known.then((person) => this.#hasNobody || person === this.#left ? null : person);
+    const token = await within(ASK_MS, asking) ?? (await assumed() ? null : await asking);
+    return token ? subjectOf(token) : assumed();
   }
   /** Note that a person has made a call, and so is really there. */
   confirm(person) {
@@ -649,12 +673,13 @@ var LOCK_MS = 2e3;
 var ENDED = /^(SR041|SR230)$/;
 var REFUSED = /^(PGRST30.|SR041|SR230)$/;
 var hasCode = (error, codes) => error instanceof SafeRouteError && codes.test(error.code);
+var unreadable = () => new SafeRouteError(401, "", "The storage of this device cannot be read. Sign in again.");
 var Auth = class {
   #http;
   #storage;
   #values;
   #provider;
-  #onSignIn;
+  #hooks;
   #listeners = [];
   /** The access token of the last session seen. It carries an SOS if the storage is erased. */
   #lastAccess;
@@ -662,12 +687,12 @@ var Auth = class {
   #announced;
   #renewal;
   /** @internal */
-  constructor(http, storage, values, given, onSignIn) {
+  constructor(http, storage, values, given, hooks) {
     this.#http = http;
     this.#storage = storage;
     this.#values = values;
     this.#provider = given === void 0 ? void 0 : new Provider(given, values);
-    this.#onSignIn = onSignIn;
+    this.#hooks = hooks;
     this.knownOwner().catch(() => null);
   }
   /** Call `listener` with the person's id when her session has ended without `signOut`, so that she must sign in again. */
@@ -692,11 +717,13 @@ var Auth = class {
       await Promise.all([this.#values.write("session", void 0), this.#keep(tokens)]);
     }
     await this.#values.write("ended-session", void 0);
-    this.#onSignIn();
+    this.#hooks.afterSignIn();
     return tokens.user_id;
   }
   /** Forget the session, the walk and the alert, and resolve to whether the storage has too. Queued calls wait for her next sign-in. */
   async signOut() {
+    const sending = this.#hooks.beforeSignOut();
+    if (sending) await sending;
     this.#provider?.forget();
     const session = await this.#values.peek("session");
     const marking = this.#values.write("ended-session", "");
@@ -767,7 +794,7 @@ var Auth = class {
       if (person && person !== caller.person) throw new SafeRouteError(401, "", "Somebody else has signed in since this call was made.");
       return send(token2);
     };
-    let token = isSos2 && await this.#lastToken() || await this.token();
+    let token = isSos2 && caller.person && await this.#lastToken() || await this.token();
     try {
       return await sendAsCaller(token).catch(async (error) => {
         const renewed = token && hasCode(error, REFUSED) && await this.token(token);
@@ -786,7 +813,7 @@ var Auth = class {
     return ((await this.#session())?.access ?? await this.#values.peek("ended-session") ?? this.#lastAccess) || null;
   }
   async #renew({ refresh, access }) {
-    if (refresh === "") throw storageError();
+    if (refresh === "") throw unreadable();
     const isCurrent = async () => (await this.#session())?.access === access;
     try {
       const tokens = await isCurrent() && await this.#http.send("/auth/refresh", { refresh_token: refresh });
@@ -810,7 +837,7 @@ var Auth = class {
     for (const listener of this.#listeners) notify(() => listener(subjectOf(access)));
   }
   async #session() {
-    const session = await this.#values.read("session");
+    const session = await this.#values.read("session").catch(() => Promise.reject(unreadable()));
     if (session) {
       this.#lastAccess = session.access;
     } else if (this.#lastAccess) {
@@ -1040,6 +1067,10 @@ var Queue = class {
   constructor(storage, onGone) {
     this.#storage = storage;
     this.#onGone = onGone;
+    for (const call of storage.spare?.calls().filter(isIntact) ?? []) {
+      this.#index(call);
+      if (call.id === void 0) this.#unstored.add(call);
+    }
   }
   get isLoaded() {
     return this.#loadedAt > 0;
@@ -1069,6 +1100,7 @@ var Queue = class {
   async store(call) {
     if (!this.#calls.has(call)) return true;
     this.#unstored.add(call);
+    this.#copyToSpare(call);
     const put = () => this.#writing(() => this.#put(call), WRITE_MS);
     const storing = this.#storing.get(call)?.then(put) ?? put();
     this.#storing.set(call, storing);
@@ -1107,6 +1139,10 @@ var Queue = class {
     }
     this.#calls.set(call, ++this.#tick);
     if (call.given === given) this.#unstored.delete(call);
+    this.#copyToSpare(call);
+  }
+  #copyToSpare(call) {
+    if (this.#actions.has(call)) this.#storage.spare?.put(call);
   }
   async #drop(calls) {
     const ids = calls.flatMap(({ id }) => id ?? []).filter((id) => !this.#dropping.has(id));
@@ -1157,7 +1193,7 @@ var Queue = class {
   }
   #forget(call) {
     if (!this.#calls.delete(call)) return;
-    this.#actions.delete(call);
+    if (this.#actions.delete(call)) this.#storage.spare?.drop(call);
     this.#unstored.delete(call);
     this.#counts.set(call.subject, (this.#counts.get(call.subject) ?? 0) - 1);
   }
@@ -1180,8 +1216,8 @@ var Outbox = class {
   #order = new Order();
   #drains = LANES.map((lane) => coalesced(mutex(), () => this.#drain(lane)));
   #listeners = [];
-  /** The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
-  #firstAttempt;
+  /** @internal The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
+  firstAttempt;
   #timer;
   /** Sends what an earlier run has left, unless the app flushes first. */
   #start = setTimeout(() => this.wake());
@@ -1266,7 +1302,7 @@ var Outbox = class {
   async #press(call) {
     const storing = [this.queue.add(call), this.#withdrawAllClears(call)];
     const sending = this.#send({ call, parts: [call] });
-    this.#firstAttempt = within(RETRY_MS, sending);
+    this.firstAttempt = within(RETRY_MS, sending);
     this.#retryLater(true);
     const attempt = sending.then(({ answer, error, isFinal }) => {
       if (isFinal) this.#sendSoon();
@@ -1325,7 +1361,7 @@ var Outbox = class {
       }
     };
     if (lane === "sos") {
-      await this.#firstAttempt;
+      await this.firstAttempt;
       await run();
       return !(failed.size && this.#isOffline);
     }
@@ -1422,13 +1458,13 @@ var Values = class {
   }
   /** The spare token serves a page that could never read its session, and tells if another tab has changed the account. */
   #useSpare() {
-    const spare = this.#storage.spareToken?.();
+    const spare = this.#storage.spare?.token();
     if (spare === null) {
       this.#known.set("session", void 0);
       this.#known.set("ended-session", this.#known.get("ended-session") ?? "");
     } else if (spare && spare.person !== this.#known.get("session")?.person) {
       this.#unstored.delete("session");
-      this.#known.set("session", { ...spare, refresh: "", ends: Infinity });
+      this.#known.set("session", sessionOf(spare));
     }
   }
 };
@@ -1503,6 +1539,7 @@ var Walk = class extends Tracked {
 
 // clients/typescript/client.ts
 var FRESH_MS = 3e4;
+var SIGN_OUT_MS = 3e3;
 function timeZone() {
   try {
     return Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -1518,6 +1555,8 @@ var SafeRoute = class {
   #values;
   #subjects = /* @__PURE__ */ new Map();
   #closing = new AbortController();
+  /** The newest SOS, until its first attempt has ended. Signing out waits for it, or the SOS would be left without a token. */
+  #pressing;
   constructor(url, options = {}) {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === void 0;
@@ -1525,7 +1564,7 @@ var SafeRoute = class {
     this.#values = new Values(storage);
     this.#http.keepClockIn(this.#values);
     const wake = () => this.outbox.wake();
-    this.auth = new Auth(this.#http, storage, this.#values, options.token, wake);
+    this.auth = new Auth(this.#http, storage, this.#values, options.token, { afterSignIn: wake, beforeSignOut: () => this.#pressing });
     this.#calls = new Calls(this.#http, this.auth);
     this.outbox = new Outbox({
       storage,
@@ -1563,7 +1602,18 @@ var SafeRoute = class {
     return walk;
   }
   /** Call for help. Resolves as soon as the SOS is stored and on its way. */
-  async sos(given = {}) {
+  sos(given = {}) {
+    const alert = this.#press(given);
+    const pressing = within(
+      SIGN_OUT_MS,
+      alert.then(() => this.outbox.firstAttempt).catch(() => null)
+    ).then(() => {
+      if (this.#pressing === pressing) this.#pressing = void 0;
+    });
+    this.#pressing = pressing;
+    return alert;
+  }
+  async #press(given) {
     const pressedAt = Date.now();
     const person = await this.auth.requireOwner();
     const raised_at = this.time((pressedAt - Date.now()) / 1e3);

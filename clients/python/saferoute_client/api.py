@@ -13,7 +13,7 @@ import httpx
 from saferoute_client.alert import TrackedAlert, own_alert
 from saferoute_client.auth import REFUSED_TOKEN, Auth
 from saferoute_client.calls import SOS, Calls
-from saferoute_client.client import Token, pause
+from saferoute_client.client import pause
 from saferoute_client.cursors import Cursor
 from saferoute_client.errors import RefusedError, SafeRouteError
 from saferoute_client.events import watch_events
@@ -21,6 +21,7 @@ from saferoute_client.functions import Functions
 from saferoute_client.guard import Guard
 from saferoute_client.messages import Message
 from saferoute_client.outbox import Outbox, Outcome
+from saferoute_client.provider import Token
 from saferoute_client.queue import Queue
 from saferoute_client.schemas import Checks, Sos, Trip
 from saferoute_client.storage import FileStorage, QueuedCall, Storage
@@ -51,14 +52,16 @@ class SafeRoute(Functions):
     ) -> None:
         """`storage` keeps the session and the queue, by default only in memory.
 
-        `token` is an access token from elsewhere, or an async function that gives the newest one.
+        `token` is an access token from elsewhere, or a function that gives the newest one.
         It replaces `auth.sign_in`. `timeout_s` limits each attempt.
         """
         self._guard = Guard(is_inline=storage is None)
         storage = FileStorage(":memory:") if storage is None else storage
         self._values, self._queue = Values(storage, self._guard), Queue(storage, self._guard)
         self._http = Http(url, self._values, api_key, timeout_s, transport)
-        self.auth: Auth = Auth(self._http, self._values, token, lambda: self.outbox.wake())
+        self.auth: Auth = Auth(
+            self._http, self._values, token, lambda: self.outbox.wake(), self._before_sign_out
+        )
         self._calls = Calls(self._http, self.auth)
         self._queue.load()
         self.outbox: Outbox = Outbox(
@@ -100,7 +103,9 @@ class SafeRoute(Functions):
             await self.auth.close()
             await self._http.close()
             self._log_waiting_sos()
-        self._check_sos(is_unsent=self._queue.would_lose_sos())
+        if names := ", ".join(sorted(self._queue.only_in_memory())):
+            logger.error("[client.calls_lost] Gave up unconfirmed calls of %s. Repeat them.", names)
+        self._check_sos(is_unsent=SOS in self._queue.only_in_memory())
 
     async def start_walk(self, trip: Trip, **checks: Unpack[Checks]) -> Walk:
         """Start a walk and its watch. Return as soon as both calls are stored."""
@@ -192,13 +197,20 @@ class SafeRoute(Functions):
     async def _await_sos(self, person: str) -> None:
         await self._insist(lambda: not self._has_sos(person))
         self._log_waiting_sos()
-        self._check_sos(is_unsent=self._has_sos(person) and self._queue.would_lose_sos())
+        self._check_sos(is_unsent=self._has_sos(person) and SOS in self._queue.only_in_memory())
+
+    async def _before_sign_out(self) -> None:
+        await self.outbox.insist(lambda: not self._has_sos(self.auth.owner()), _LAST_ATTEMPT_S)
+        self._log_waiting_sos()
+
+    def _must_keep_trying(self) -> bool:
+        return SOS in self._queue.only_in_memory()
 
     async def _insist(self, is_done: Callable[[], bool]) -> None:
         """Try for a few seconds, and longer for an SOS that is only in memory."""
         await self.outbox.insist(is_done, _LAST_ATTEMPT_S)
         await self.outbox.insist(
-            lambda: is_done() or not self._queue.would_lose_sos(), SOS_S - _LAST_ATTEMPT_S
+            lambda: is_done() or not self._must_keep_trying(), SOS_S - _LAST_ATTEMPT_S
         )
 
     def _log_waiting_sos(self) -> None:

@@ -7,11 +7,10 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import Any, Unpack
 
-from saferoute_client.client import Token
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.guard import FIRST_READ_S
 from saferoute_client.listeners import notify
-from saferoute_client.provider import Provider, subject_of
+from saferoute_client.provider import Provider, Token, subject_of
 from saferoute_client.schemas import CodesForm, SignInForm, SignUpForm, Tokens
 from saferoute_client.transport import Http, retrying
 from saferoute_client.values import Values
@@ -34,7 +33,12 @@ class Auth:
     """The session of one client."""
 
     def __init__(
-        self, http: Http, values: Values, given: Token | None, on_sign_in: Callable[[], None]
+        self,
+        http: Http,
+        values: Values,
+        given: Token | None,
+        on_sign_in: Callable[[], None],
+        before_sign_out: Callable[[], Awaitable[None]],
     ) -> None:
         self._http = http
         self._values = values
@@ -43,6 +47,7 @@ class Auth:
         self._last_access: str | None = None  # It carries an SOS if the storage is erased.
         self._announced: str | None = None
         self._on_sign_in = on_sign_in
+        self._before_sign_out = before_sign_out
         self._renewal: asyncio.Task[None] | None = None
         self.owner()  # Read the session now, because the storage may fail before an SOS.
 
@@ -77,8 +82,9 @@ class Auth:
     async def sign_out(self) -> bool:
         """Forget the session, the walk and the alert, and return whether the storage has too.
 
-        Queued calls wait for her next sign-in.
+        A waiting SOS is first tried for a few seconds. Queued calls then wait for her next sign-in.
         """
+        await self._before_sign_out()
         session = self._session()
         if self._provider:
             self._provider.forget()
@@ -167,7 +173,7 @@ class Auth:
                 )
             return await send(token)
 
-        token = (is_sos and self._last_token()) or await self.token()
+        token = (is_sos and caller.person and self._last_token()) or await self.token()
         try:
             try:
                 return await send_as_caller(token)

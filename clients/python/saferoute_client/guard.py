@@ -69,7 +69,7 @@ class Guard:
             if not self._has_failed:
                 logger.error(
                     "[client.storage_failed] The storage has failed (%s). The client goes on in "
-                    "memory, which a restart loses. Free some space, or move a damaged file away.",
+                    "memory, which a restart loses. Check its path, its free space and its file.",
                     type(error).__name__,
                 )
             self._has_failed = True

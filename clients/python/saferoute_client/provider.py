@@ -1,11 +1,14 @@
 """The tokens that the app gives, and whose they are."""
 
 import asyncio
+import inspect
 import json
 from base64 import urlsafe_b64decode
+from collections.abc import Awaitable, Callable
 
-from saferoute_client.client import Token
 from saferoute_client.values import Values
+
+Token = str | Callable[[], Awaitable[str | None] | str | None]
 
 _ASK_S = 2
 """A call waits this long for the token function, and then belongs to the last person known.
@@ -34,15 +37,22 @@ class Provider:
         # Who has signed out. The function may still give her token for a while, so no call is
         # assumed to be hers.
         self._left: str | None = None
-        self.last = given if isinstance(given, str) else None
+        # If the function stops giving tokens, its person has signed out at the identity provider.
+        self._has_nobody = False
+        self.last = given.strip() if isinstance(given, str) else None
         """The newest token, which may have expired."""
 
     async def token(self) -> str | None:
         """Ask for the newest token."""
         if isinstance(self._given, str):
-            return self._given
+            return self.last
         number = self._asked = self._asked + 1
-        token = await self._given()
+        answer = self._given()
+        while inspect.isawaitable(answer):  # SyncSafeRoute's thread may return a coroutine.
+            answer = await answer
+        token = (answer or "").strip()  # A token from a file often ends with a newline.
+        if number > self._answered:
+            self._has_nobody = not token and self.last is not None
         if token and number > self._answered:  # A slow answer may be of the previous account.
             if (person := subject_of(token)) not in (subject_of(self.last), self._left):
                 self._values.write("token-owner", person)
@@ -58,14 +68,16 @@ class Provider:
         known = self.known_owner()
         if isinstance(self._given, str):
             return known
-        if known in (None, self._left):
+        if self._has_nobody or known in (None, self._left):
             return subject_of(await self.token())
         # A late answer is not cancelled, because the next call must know of a change of account.
         asking = asyncio.create_task(self._token_or_none())
         self._asking.add(asking)
         asking.add_done_callback(self._asking.discard)
         await asyncio.wait([asking], timeout=_ASK_S)
-        return subject_of(asking.result()) if asking.done() and asking.result() else known
+        if asking.done() and asking.result():
+            return subject_of(asking.result())
+        return None if self._has_nobody else known
 
     def confirm(self, person: str) -> None:
         """Note that a person has made a call, and so is really there."""

@@ -1,5 +1,6 @@
 """The queued calls. A change takes effect in memory at once, and the storage follows if it can."""
 
+import logging
 import time
 from collections import Counter
 from collections.abc import Iterable
@@ -11,6 +12,8 @@ from saferoute_client.errors import SafeRouteError
 from saferoute_client.guard import Guard
 from saferoute_client.order import Entry
 from saferoute_client.storage import FileStorage, QueuedCall, Storage
+
+logger = logging.getLogger("saferoute.client")
 
 
 def _is_intact(row: object) -> bool:
@@ -50,17 +53,18 @@ class Queue:
         """Return a person's calls other than positions, oldest first."""
         return _of(person, self._actions)
 
-    def would_lose_sos(self) -> bool:
-        """Return whether anybody's SOS exists only in memory."""
-        volatile = self._unstored if self.is_durable else self._actions
-        return any(entry.name == SOS for entry in volatile)
+    def only_in_memory(self) -> set[str]:
+        """Return the names of anybody's calls that a restart would lose, except positions."""
+        lost = self._actions & self._unstored if self.is_durable else self._actions
+        return {entry.name for entry in lost}
 
     def add(self, call: QueuedCall) -> Entry:
         """Append a call."""
         call["order"] = max(self._last_order + 1, time.time_ns() // 1000)
         entry = self._index(call)
         entry.is_made_here = True
-        self.store(entry)
+        if not self.store(entry) and entry.name == SOS:
+            logger.error("[client.sos_not_stored] The storage has failed. The SOS is sent anyway.")
         return entry
 
     def store(self, entry: Entry) -> bool:

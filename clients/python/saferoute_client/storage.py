@@ -60,12 +60,12 @@ class FileStorage(Storage):
     def __init__(self, path: str | Path) -> None:
         """Open or create the file. With `:memory:`, nothing outlives the program."""
         self.is_in_memory = path == ":memory:"
-        if not self.is_in_memory:
-            Path(path).touch(0o600)
-        self._database = sqlite3.connect(path, isolation_level=None, check_same_thread=False)
-        weakref.finalize(self, self._database.close)
+        self._path = path
+        self._database: sqlite3.Connection | None = None
         self._lock = threading.RLock()
         self._has_tables = False
+        with contextlib.suppress(OSError, sqlite3.Error):  # Each use tries again, and raises.
+            self._database = self._connect()
 
     def read(self, key: str) -> Any:
         with self._open() as database:
@@ -108,10 +108,19 @@ class FileStorage(Storage):
             for call_id in call_ids:
                 self.drop(call_id)
 
+    def _connect(self) -> sqlite3.Connection:
+        if not self.is_in_memory:
+            Path(self._path).parent.mkdir(0o700, parents=True, exist_ok=True)
+            Path(self._path).touch(0o600)
+        database = sqlite3.connect(self._path, isolation_level=None, check_same_thread=False)
+        weakref.finalize(self, database.close)
+        return database
+
     @contextlib.contextmanager
     def _open(self) -> Iterator[sqlite3.Connection]:
         """Create the tables at first use, so that an app can start with a damaged file."""
         with self._lock:
+            self._database = self._database or self._connect()
             if not self._has_tables:
                 self._database.executescript(_SCHEMA)
                 self._has_tables = True

@@ -11,8 +11,10 @@ from typing import Any, Self
 
 from saferoute_client.api import SOS_S, SafeRoute
 from saferoute_client.auth import Auth
+from saferoute_client.errors import SafeRouteError
 from saferoute_client.listeners import notify
 from saferoute_client.outbox import Outbox
+from saferoute_client.provider import Token
 from saferoute_client.tracked import Tracked
 
 
@@ -57,7 +59,17 @@ def _in_own_thread(listener: Callable[..., object]) -> Callable[..., object]:
 
 
 class _Confirming(SafeRoute):
-    """A script shows no state and may never run again, so a stored SOS is not enough for it."""
+    """A client that raises in more cases, because a script has no screen and may not run again."""
+
+    async def close(self) -> None:
+        """Close, and also raise SafeRouteError if that gives up a call such as an all-clear."""
+        was_closed = self.outbox.is_closed
+        await super().close()
+        if not was_closed and (names := ", ".join(sorted(self._queue.only_in_memory()))):
+            raise SafeRouteError(0, "", f"The server has not confirmed {names}. Try again.")
+
+    def _must_keep_trying(self) -> bool:
+        return bool(self._queue.only_in_memory())
 
     async def _await_sos(self, person: str) -> None:
         await self.outbox.insist(lambda: not self._has_sos(person), SOS_S)
@@ -94,10 +106,8 @@ class Blocking:
 class SyncSafeRoute(Blocking):
     """`SafeRoute` without `await`. Threads may share it, and it works inside a running loop."""
 
-    def __init__(
-        self, url: str, *, token: str | Callable[[], str] | None = None, **options: Any
-    ) -> None:
-        """Take the options of `SafeRoute`. A `token` function is an ordinary one."""
+    def __init__(self, url: str, *, token: Token | None = None, **options: Any) -> None:
+        """Take the options of `SafeRoute`. A `token` function may block."""
         given = partial(asyncio.to_thread, token) if callable(token) else token
         super().__init__(_Confirming(url, token=given, **options))
         if options.get("storage") is not None:

@@ -114,7 +114,7 @@ class Http:
             method,
             self.url + path,
             content=None if body is None else json.dumps(plain(body)),
-            headers={name: value for name, value in headers.items() if value},
+            headers={name: value.strip() for name, value in headers.items() if value},
         )
         sent_at = time.time()
         try:

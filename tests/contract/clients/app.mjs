@@ -41,6 +41,7 @@ const actions = {
   extend: ({ at }) => walk.extend(at),
   arrive: () => walk.arrive(),
   sos: async (given) => void (alert = await api.sos(given)),
+  sos_and_sign_out: async () => void (await Promise.all([api.sos(), api.auth.signOut()])),
   open: async ({ alert_id }) => void (alert = await api.alert(alert_id)),
   answer: async ({ how, code }) => {
     const known = alert?.status;

@@ -67,6 +67,10 @@ class App:
     async def sos(self, **given: Any) -> None:
         self.alert = await self.api.sos(**given)
 
+    async def sos_and_sign_out(self) -> None:
+        await self.api.sos()
+        await self.api.auth.sign_out()
+
     async def open(self, alert_id: str) -> None:
         self.alert = await self.api.alert(alert_id)
 

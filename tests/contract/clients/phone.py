@@ -66,9 +66,9 @@ class Phone:
         user_id = await self.do("sign_up", **self.login, code=self.town.one(_CODE, email))
         self.elsewhere = Cast(self.town, user_id)
 
-    def provide_token(self, person: Cast) -> None:
+    def provide_token(self, person: Cast | None) -> None:
         """Sign a person in at the identity provider, which the app uses from its next start."""
-        self.file.with_suffix(".next").write_text(person.token)
+        self.file.with_suffix(".next").write_text(person.token if person else "")
         self.file.with_suffix(".next").replace(self.file.with_suffix(".token"))
 
     async def has_tried(self, name: str, fault: str) -> None:

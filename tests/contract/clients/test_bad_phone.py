@@ -62,6 +62,36 @@ async def test_calls_keep_their_person_with_a_token_function(
     assert len(phone.elsewhere.call("my_watches")) == 1
 
 
+async def test_no_sos_is_sent_after_the_token_function_has_lost_its_person(phone: Phone) -> None:
+    phone.provide_token(phone.elsewhere)
+    await phone.restart()
+    await phone.do("start", **TRIP)
+    phone.provide_token(None)
+    assert await phone.attempt("sos") == {"error": "SR001"}
+    assert "error" in await phone.attempt("call", name="raise_sos")
+    await phone.do("record", **HERE)
+    phone.provide_token(phone.elsewhere)
+    await phone.recover()
+    assert phone.alerts() == []
+
+
+async def test_an_sos_after_a_restart_waits_for_her_token(phone: Phone) -> None:
+    phone.provide_token(phone.elsewhere)
+    await phone.restart()
+    await phone.do("start", **TRIP)
+    phone.provide_token(None)
+    await phone.restart()
+    await phone.do("sos")
+    phone.provide_token(phone.elsewhere)
+    await phone.recover()
+    assert phone.alerts() == ["active"]
+
+
+async def test_signing_out_at_once_does_not_stop_an_sos(phone: Phone) -> None:
+    await phone.do("sos_and_sign_out")
+    await asyncio.to_thread(eventually, phone.alerts)
+
+
 async def test_a_retry_is_not_sent_for_the_next_person(phone: Phone) -> None:
     phone.network.set(raise_sos="hang")
     await phone.do("begin_call", name="raise_sos")

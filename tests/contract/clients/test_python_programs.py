@@ -93,3 +93,41 @@ async def test_the_synchronous_client_walks_inside_a_running_loop(cast: Cast) ->
     assert (alert.state, walk.state) == ("resolved", "ended")
     with pytest.raises(SafeRouteError, match="closed"):
         api.sos()
+
+
+def test_a_script_hears_of_an_all_clear_that_is_given_up(
+    cast: Cast, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    api = SyncSafeRoute(cast.town.api.url, token=cast.token, transport=(network := Outage(0)))
+    alert = api.sos()
+    network.failures = 1000
+    for name in ("_LAST_ATTEMPT_S", "SOS_S"):
+        monkeypatch.setattr(f"saferoute_client.api.{name}", 0.1)
+    alert.resolve()
+    with pytest.raises(SafeRouteError, match="resolve_alert"):
+        api.close()
+    assert "[client.calls_lost]" in caplog.text
+
+
+def test_a_missing_folder_is_created(tmp_path: Path) -> None:
+    FileStorage(tmp_path / "new/app/phone.db").write("device", "a")
+    assert FileStorage(tmp_path / "new/app/phone.db").read("device") == "a"
+
+
+def test_an_sos_goes_out_if_no_file_can_be_created(
+    cast: Cast, tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    (tmp_path / "file").touch()
+    without_await(cast, storage=FileStorage(tmp_path / "file/phone.db"))
+    assert len(cast.call("my_alerts")) == 1
+    assert "[client.sos_not_stored]" in caplog.text
+
+
+@pytest.mark.parametrize("kind", ["text", "function", "async function"])
+async def test_both_clients_take_every_kind_of_token(cast: Cast, kind: str) -> None:
+    line = f"{cast.token}\n"
+    token = {"text": line, "function": lambda: line}.get(kind, lambda: asyncio.sleep(0, line))
+    async with SafeRoute(cast.town.api.url, token=token) as api:
+        assert await api.call("my_alerts", {}) == []
+    with SyncSafeRoute(cast.town.api.url, token=token) as blocking:
+        assert blocking.sos().state == "active"
