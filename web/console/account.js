@@ -7,6 +7,7 @@ import { signInDialog } from "./sign-in.js";
 
 /** @type {((person: string | null) => unknown)[]} */
 const listeners = [];
+let announced = person();
 
 /**
  * Call `listener` now, and again whenever somebody signs in or out. It gets the person's id, or null if nobody is signed in.
@@ -18,19 +19,28 @@ export function onPerson(listener) {
 }
 
 export async function announcePerson() {
-  const who = await person();
+  announced = person();
+  const who = await announced;
   for (const listener of listeners) {
     listener(who);
   }
 }
 
 api.auth.onEnded(announcePerson);
+// The client's copy of the token changes when somebody signs in or out in another tab, even if IndexedDB has failed.
+addEventListener("storage", async ({ key, newValue }) => {
+  if (key === "saferoute.spare-token" && newValue && (await person()) !== (await announced)) {
+    await announcePerson();
+  }
+});
 
 /** Open the sign-in dialog if nobody is signed in. Resolves to whether somebody is signed in afterwards. @param {string} why */
 export async function signedIn(why) {
-  if (await person()) {
-    return true;
-  }
+  return Boolean(await person()) || askToSignIn(why);
+}
+
+/** Open the sign-in dialog, and resolve to whether somebody has signed in. @param {string} why */
+export async function askToSignIn(why) {
   const isDone = await signInDialog(why);
   await announcePerson();
   return isDone;

@@ -32,6 +32,9 @@ export function explanation(alert) {
   if (alert.isSent) {
     return t("help_sent_signed_out");
   }
+  if (alert.needsSignIn) {
+    return t("help_needs_sign_in");
+  }
   if (alert.isStale) {
     return t("help_stale");
   }
@@ -43,6 +46,9 @@ export function explanation(alert) {
   }
   if (!["active", "acknowledged"].includes(alert.state)) {
     return "";
+  }
+  if (alert.lacksPosition) {
+    return t("help_no_position");
   }
   return isOfWatch(alert) ? t(`why_${alert.cause}`) : t("help_raised", { ago: ago(alert.raised_at) });
 }

@@ -3,7 +3,7 @@
 // The countdown during which it can be cancelled runs on the server, so contacts are alerted even
 // if the phone is stolen or its battery dies.
 
-import { onPerson, signedIn } from "./account.js";
+import { askToSignIn, onPerson } from "./account.js";
 import { beginAlertPositions } from "./alert-positions.js";
 import { rpc } from "./call.js";
 import { currentCity, phoneTimeZone, refreshLocalFacts } from "./city.js";
@@ -12,14 +12,14 @@ import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { showDialog } from "./dialog.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
 import { drawEmergencyLinks, knownContacts } from "./emergency.js";
+import { storeAlert, storedAlert } from "./help-store.js";
 import { explanation, headline, isOfWatch, recipient } from "./help-words.js";
 import { showHelpNearby } from "./nearby.js";
 import { onSosSent, outbox } from "./outbox.js";
-import { lastFix, whereAmI } from "./position.js";
+import { lastFix, pointOf, USABLE_MS, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
 import { person } from "./session.js";
 import { ring } from "./sound.js";
-import { read, write } from "./store.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
 import { number, reason, t } from "./words.js";
 
@@ -40,6 +40,8 @@ let alert = null;
 let shownRecipients = "";
 let isPolling = false;
 let isEnding = false;
+/** The id of the last withdrawn SOS whose cancellation has reached the server. @type {unknown} */
+let cancelledId = null;
 /**
  * The pending `raise_sos` request that adds a position to the alert. A cancellation is sent only after this request has finished. If the
  * request reached the server after the cancellation, it would raise a new alert.
@@ -54,7 +56,7 @@ const isUnconfirmed = () => ["sending", "unsent"].includes(alert?.state);
 /** @param {any} next */
 function show(next) {
   alert = next;
-  write("alert", isOpen() ? alert : undefined);
+  storeAlert(isOpen() ? alert : null);
   draw();
 }
 
@@ -85,6 +87,7 @@ function newCall(fix) {
  * @param {import("./position.js").Fix | null} fix
  */
 async function addPosition(id, fix) {
+  update(id, { lacksPosition: !fix });
   if (!fix || alert?.alert_id !== id || isEnding) {
     return;
   }
@@ -109,10 +112,19 @@ async function confirm(id, answer) {
   }
 }
 
+/** Queue the last known position with its time. In the SOS itself, contacts would take it for her current position. */
+async function queueOldPosition() {
+  const fix = lastFix(USABLE_MS);
+  if (fix) {
+    await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
+  }
+}
+
 /** Send an SOS. Throws only if the queue's further attempts cannot help. @param {any} call */
 async function sendSos(call) {
   const queued = person().then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
   queuing = queued.catch(() => null);
+  queued.then(() => call.lon ?? queueOldPosition()).catch(() => null);
   const isFinal = (error) => error.status === 401 || (!error.isPassing && error.code?.startsWith("SR"));
   await (await queued).attempt.catch((error) => (isFinal(error) ? Promise.reject(error) : noteUnsent(call.alert_id)));
 }
@@ -150,7 +162,9 @@ export async function callForHelp(name = "raise_sos") {
       say(byId("help-trouble"), reason(error));
     }
   }
-  await addPosition(alert_id, await locating);
+  if (locating) {
+    await addPosition(alert_id, await locating);
+  }
 }
 
 async function poll() {
@@ -158,12 +172,13 @@ async function poll() {
     return;
   }
   const { alert_id } = alert;
+  alert.lacksPosition &&= !lastFix(FRESH_FIX_MS);
   // A poll can overtake the SOS. Its "not found" then says nothing about the alert, even if it arrives after the SOS was confirmed.
   const wasConfirmed = !isUnconfirmed();
   isPolling = true;
   const slow = setTimeout(() => isUnconfirmed() || update(alert_id, { isStale: true }), SLOW_MS);
   try {
-    update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false });
+    update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false, needsSignIn: false });
     if (alert?.ended_at && alert.isHere && !alert.drill) {
       await followAfterEnd(alert.ended_at);
     }
@@ -174,6 +189,9 @@ async function poll() {
   } catch (error) {
     if (error.status === 401 && isUnconfirmed()) {
       update(alert_id, { state: "signed_out" });
+    } else if (error.status === 401) {
+      const hasBegun = alert?.state === "countdown" && Date.parse(alert.told_from) < now();
+      update(alert_id, { needsSignIn: true, ...(hasBegun && { state: "active" }) });
     } else if (wasConfirmed) {
       update(alert_id, error.code === "SR090" ? { state: "resolved" } : { isStale: true });
     } else if (isUnconfirmed() && now() - Date.parse(alert.raised_at) > SLOW_MS) {
@@ -196,7 +214,7 @@ async function findAlert() {
   try {
     const [found] = (await rpc("who_can_see_me")).alerts;
     const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
-    const stored = status && (await read("alert"));
+    const stored = status && (alert?.isSent ? alert : await storedAlert());
     if (OPEN.includes(status?.state) && !isOpen()) {
       const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
       const isOfOwnWalk = [tracking.walk, tracking.ended].some(
@@ -253,10 +271,10 @@ async function end(name) {
     if (isUnconfirmed() && !recall("hasCode")) {
       await queuing;
       await outbox.withdrawSos(alert_id, said_at);
-      show({ state: "withdrawn" });
+      show({ alert_id, state: "withdrawn" });
     } else {
       await followUp;
-      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false });
+      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false, needsSignIn: false });
       if (isOpen()) {
         openDialog();
         say(byId("help-trouble"), t("help_goes_on"));
@@ -302,14 +320,15 @@ function draw() {
   say(byId("help-drill"), alert.drill ? t("help_drill") : "");
   say(byId("help-count"), secondsLeft > 0 ? number(secondsLeft) : "");
   say(byId("help-state"), headline(alert));
-  say(byId("help-more"), explanation(alert));
+  say(byId("help-more"), alert.state === "withdrawn" && alert.alert_id === cancelledId ? "" : explanation(alert));
   say(byId("alert-open"), alert.drill ? `${t("drill")}: ${headline(alert)}` : headline(alert));
   byId("cancel-code-field").hidden = !isOpen() || !recall("hasCode");
   byId("help-safe").hidden = byId("alert-safe").hidden = !canBeSafe;
   byId("help-cancel").hidden = !isOpen() || canBeSafe;
-  byId("help-sign-in").hidden = alert.state !== "signed_out";
+  const signIn = t(isOpen() || alert.isSent ? "sign_in" : "sign_in_to_alert");
+  say(byId("help-sign-in"), alert.state === "signed_out" || alert.needsSignIn ? signIn : "");
   const isUnheard = canBeSafe && (!alert.told || alert.nobody_reached);
-  byId("help-text").hidden = !(alert.isStale || ["unsent", "signed_out", "failed"].includes(alert.state) || isUnheard);
+  byId("help-text").hidden = !(alert.isStale || alert.needsSignIn || ["unsent", "signed_out", "failed"].includes(alert.state) || isUnheard);
   if (JSON.stringify(recipients) !== shownRecipients) {
     shownRecipients = JSON.stringify(recipients);
     byId("help-told").replaceChildren(...recipients.map(recipient));
@@ -356,13 +375,28 @@ export async function beginHelp() {
   byId("help-close").onclick = () => dialogById("help").close();
   byId("nearby-close").onclick = () => dialogById("nearby").close();
   byId("help-sign-in").onclick = async () => {
-    if (await signedIn(t("sos_why"))) {
-      await callForHelp(alert.drill ? "raise_drill" : "raise_sos");
+    const { drill, isSent = isOpen() } = alert;
+    if ((await askToSignIn(t(isSent ? "help_needs_sign_in" : "sos_why"))) && !isSent) {
+      await callForHelp(drill ? "raise_drill" : "raise_sos");
     }
   };
-  onPerson((who) => who && Promise.all([refreshHelp(), findAlert()]));
+  let previous = null;
+  onPerson((who) => {
+    // The server would not show the previous person's alert, and the page would take that for its end.
+    if (who && previous && who !== previous) {
+      forgetAlert();
+      dialogById("help").close();
+    }
+    previous = who ?? previous;
+    return who && Promise.all([refreshHelp(), findAlert()]);
+  });
   // Polling cannot confirm a queued SOS if the access token has expired, because only raise_sos accepts such a token.
   onSosSent(confirm);
+  outbox.onOutcome(({ call, isFinal }) => {
+    if (isFinal && call.name === "cancel_sos") {
+      cancelledId = call.given.alert_id;
+    }
+  });
   addEventListener("online", () => update(alert?.alert_id, { isKnownUnheard: false }));
   // Only the device that the walker carries may send positions. A computer left open at home would send the contacts there.
   beginAlertPositions(() => isOpen() && !isUnconfirmed() && alert.isHere && !alert.drill);
@@ -382,9 +416,9 @@ export async function beginHelp() {
   setInterval(() => document.hidden || findAlert(), FIND_MS);
   document.addEventListener("visibilitychange", () => document.hidden || findAlert());
   currentCity().then(draw);
-  const stored = await read("alert");
+  const stored = await storedAlert();
   if (!alert && OPEN.includes(stored?.state)) {
-    show({ ...stored, isKnownUnheard: stored.isKnownUnheard && !navigator.onLine });
+    show(stored);
   }
   draw();
   await poll();

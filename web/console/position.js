@@ -11,7 +11,7 @@ import { bearing, metresBetween } from "./geometry.js";
 
 const SEND_EVERY_MS = 5000;
 const SEND_EVERY_M = 15;
-const USABLE_MS = 10 * 60000;
+export const USABLE_MS = 10 * 60000;
 /** A shorter move may be noise, and gives no heading. */
 const HEADING_M = 10;
 

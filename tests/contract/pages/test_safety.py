@@ -65,5 +65,6 @@ async def test_her_sos_goes_out_after_he_has_signed_her_out(town: Town, page: Pa
     await expect(page.locator("#enter")).to_be_visible()
     await page.locator("#sos").click()
     await expect(page.get_by_text("Your SOS has gone out, but somebody has signed")).to_be_visible()
+    await expect(page.locator("#help-sign-in")).to_have_text("Sign in")
     alerts = "select count(*) from core.alerts join core.users using (user_id) where phone = %s"
     assert town.one(alerts, phone) == 1
