@@ -63,6 +63,8 @@ insert into core.crime_category_names (published_name, category) values
 -- Names used by Vancouver, New York and Denver for groups of crimes that are mostly assaults.
 ('offence against a person', 'assault'),
 ('other-crimes-against-persons', 'assault'),
+-- New Zealand's name for rape. As keywords, these would also match a sex offender's violation of registration.
+('sexual violation', 'sexual offence'),
 -- Offence codes of the FBI's reporting system NIBRS. Only codes that mean nothing else in other publishers' lists are
 -- included.
 ('09a', 'homicide'),
