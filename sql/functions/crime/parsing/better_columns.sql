@@ -4,6 +4,9 @@ set search_path = core, public, pg_temp
 set work_mem = '64MB'
 as $$
 declare
+    v_violent constant text[] := array(
+        select k.category from core.crime_categories as k where k.is_street_violence and k.category <> 'possession of weapons'
+    );
     v_lacks record;
 begin
     select
@@ -15,7 +18,7 @@ begin
 
     return array(
         with sample as materialized (
-            select c.line_number, c.action, c.time_precision, (c.occurred_at, st_x(c.geom), st_y(c.geom), c.published_category)::text as incident
+            select c.line_number, c.action, c.time_precision, c.category, (c.occurred_at, st_x(c.geom), st_y(c.geom), c.published_category)::text as incident
             from core.crime_candidates as c
             where c.line_number <= (select min(s.line_number) + 300 from core.crime_staging as s)
         ),
@@ -32,6 +35,9 @@ begin
             select
                 f.place,
                 avg((r.category not in ('other', 'possession of weapons') is true)::integer) as of_kinds,
+                -- A column of broad groups may name thefts well, and hide violence under "crimes against persons".
+                count(*) filter (where r.category = any(v_violent))
+                    >= greatest(1, 0.9 * count(*) filter (where f.category = any(v_violent))) as keeps_violence,
                 case when count(distinct f.field) > 2 then avg((r.is_clock is true)::integer) end as of_clocks
             from fields as f
             left join core.read_sample(array(
@@ -54,7 +60,7 @@ begin
         select format('%s. If that is right, use %s in --map', a.finding, string_agg(a.role || '=' || p_load.header[a.place], ' or ' order by a.place))
         from (
             select 'category', m.place, 'Most kinds of crime are unknown, but another column has known ones'
-            from meanings as m where v_lacks.kinds and m.of_kinds > 0.5
+            from meanings as m where v_lacks.kinds and m.of_kinds > 0.5 and m.keeps_violence
             union all
             select 'time_of_day', m.place, 'No crime has an hour, but another column has times of day'
             from meanings as m where v_lacks.hours and m.of_clocks > 0.6
@@ -75,4 +81,4 @@ end
 $$;
 
 comment on function core.better_columns(core.crime_loads) is
-'Returns notes that name the unused columns of the staged file which seem to hold its kinds of crime, its hours or its case numbers, if the chosen columns lack these. It judges by the values of the first 300 rows.';
+'Returns notes that name the unused columns of the staged file which seem to hold its kinds of crime, its hours or its case numbers, if the chosen columns lack these. A column of kinds must show violence, and about as much as the chosen one or more. It judges by the values of the first 300 rows.';
