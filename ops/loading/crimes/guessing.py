@@ -134,11 +134,16 @@ def _named(columns: Sequence[Column], pattern: re.Pattern[str]) -> list[Column]:
 def _has_dates(column: Column) -> bool:
     # Accept a numeric column only if it is named like a date, because case numbers and postcodes
     # look like the serial numbers that spreadsheets use for dates.
-    if column.share(lambda value: value.number) > 0.5 and not headings.DATE.search(column.words):
+    is_numeric = column.share(lambda value: value.number) > 0.5
+    if is_numeric and not (headings.DATE.search(column.words) and _has_days(column)):
         return False
     return (
         column.share(lambda value: value.day) > 0.6 and not column.share(lambda v: v.is_clock) > 0.5
     )
+
+
+def _has_days(column: Column) -> bool:
+    return column.share(lambda value: _WHOLE_DATE.match(value.day or "")) > 0.5
 
 
 def _has_clocks(column: Column) -> bool:
@@ -153,13 +158,17 @@ def _has_clocks(column: Column) -> bool:
 
 def _guess_time(found: _Guess, columns: Sequence[Column]) -> None:
     dates = _top_ranked([column for column in columns if _has_dates(column)], _time_rank)
+    dates = _top_ranked(dates, _has_days)
     dates.sort(key=lambda column: (not _has_clocks(column), -len(column.filled)))
     whole = [column for column in dates if _has_clocks(column)]
     dates = _without_duplicates(dates, lambda value: value.day)
     if len(dates) == 1 and whole:
         dates = _without_duplicates(whole, lambda value: (value.day, value.clock))
-    parts = _date_parts(columns)
-    has_day = bool(dates) and dates[0].share(lambda value: _WHOLE_DATE.match(value.day or "")) > 0.5
+    parts = _date_parts(columns, (headings.YEAR, headings.MONTH, headings.DAY))
+    if not dates and not parts:
+        parts = _date_parts(columns, headings.FUSED_PARTS)
+        dates = [c for c in _named(columns, headings.PERIOD) if c.share(lambda v: v.day) > 0.9]
+    has_day = bool(dates) and _has_days(dates[0])
     if parts and (
         not dates
         or (len(parts) == 3 and (not has_day or _time_rank(parts[0]) > _time_rank(dates[0])))
@@ -175,26 +184,25 @@ def _guess_time(found: _Guess, columns: Sequence[Column]) -> None:
             _guess_time_of_day(found, columns, dates[0])
 
 
-def _date_parts(columns: Sequence[Column]) -> list[Column]:
-    """Find a date that is split across columns.
+def _date_parts(columns: Sequence[Column], names: Sequence[re.Pattern[str]]) -> list[Column]:
+    """Find a date that is split across columns, whose headings match the three `names`.
 
     Return the columns [year, month, day] or [year, month], or an empty list if they are missing or
     ambiguous.
     """
-    years = _top_ranked(
-        [c for c in _named(columns, headings.YEAR) if c.counts(1900, 2100)], _time_rank
-    )
+    year, month, day = names
+    years = _top_ranked([c for c in _named(columns, year) if c.counts(1900, 2100)], _time_rank)
     if len(years) != 1 or _time_rank(years[0]) == _NOT_THE_START:
         return []
     alike = [column for column in columns if _time_rank(column) == _time_rank(years[0])]
     months = [
         column
-        for column in _named(alike, headings.MONTH)
+        for column in _named(alike, month)
         if column.counts(1, 12) or column.share(lambda value: value.text.isalpha()) > 0.7
     ]
     days = [
         column
-        for column in _named(alike, headings.DAY)
+        for column in _named(alike, day)
         if column.counts(1, 31)
         and not headings.OTHER_DAY.search(column.words)
         and not (len(column.filled) > 30 and all((v.number or 0) <= 7 for v in column.filled))

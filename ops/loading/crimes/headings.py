@@ -36,6 +36,10 @@ DATE = _any("dt on when at dia day jour tag", "dat time fecha zeit occur")
 YEAR = _any("year yr anio ano annee an jahr anno jaar rok")
 MONTH = _any("month mon mo mes mois monat mese maand")
 DAY = _any("day dia jour tag giorno dag")
+FUSED_PARTS = (_any("yyyy", "year jahr"), _any("mm", "month monat"), _any("dd", r"day tag\b"))
+"""Match a year, a month and a day in names without a break between words, such as `incyear`."""
+PERIOD = _any("ym mes mois mese anomes", "month monat maand period yyyymm dat fecha 年月")
+"""Matches a column that may hold months as numbers, such as 201903."""
 OTHER_DAY = _any("week dow doy year semana semaine")
 HOUR = _any("tm hr hh uur ora franja", "time hour hora heure stunde zeit tijd godzin 時")
 CUT_HOUR = re.compile(r"(\b[ht]|\bti|ho|hou|tim)$")

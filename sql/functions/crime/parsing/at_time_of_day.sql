@@ -12,8 +12,9 @@ declare
         else p_time
     end;
 begin
-    -- Return only the date if the hour is a marker for "unknown", such as NULL, S/D or 99.
-    if coalesce(v_text, '') !~ '\d' or v_text ~ '^(-\d+|9{2,4}|99:99(:99)?)$' then
+    -- Return only the date if the hour is a marker for "unknown", such as NULL, S/D or 99. A month gets no hour
+    -- either: risk tells weekdays from weekends, and all its crimes would count for the weekday of the first.
+    if v_day like '____-__' or coalesce(v_text, '') !~ '\d' or v_text ~ '^(-\d+|9{2,4}|99:99(:99)?)$' then
         return v_day;
     elsif v_text ~ '^\d{1,4}$' then
         v_text := case when p_has_hours and length(v_text) <= 2 then v_text || ':00' else regexp_replace(lpad(v_text, 4, '0'), '(..)$', ':\1') end;
@@ -25,4 +26,4 @@ end
 $$;
 
 comment on function core.at_time_of_day(text, text, boolean, text) is
-'Combines a date from core.usual_time with a time of day from a separate column of the file. The time may be written as 2230, 930, 0, 22:30 or 10:30 PM. If p_has_hours is true, a plain number such as 22 is an hour. Returns only the date if the column marks the hour as unknown, and null if the column cannot be read.';
+'Combines a date from core.usual_time with a time of day from a separate column of the file. The time may be written as 2230, 930, 0, 22:30 or 10:30 PM. If p_has_hours is true, a plain number such as 22 is an hour. Returns only the date if it is a month or the column marks the hour as unknown, and null if the column cannot be read.';

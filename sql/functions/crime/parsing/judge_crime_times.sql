@@ -9,6 +9,12 @@ declare
     v_unit text := 'day';
     v_note text;
 begin
+    update core.crime_files as f set notes = f.notes || format(
+        'The hours in %s are not used for crimes that have only a month: they count for all hours', v_column
+    )
+    where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest and p_load.columns ? 'time_of_day'
+        and exists (select from core.crime_candidates as c where c.action = 'loaded' and c.time_precision = 'month');
+
     with counts as materialized (
         select
             date_part('hour', c.occurred_at at time zone p_city.time_zone)::integer as hour,

@@ -126,7 +126,11 @@ begin
             -- Without a usable start time, use only the date of the report, because its hour says nothing about the
             -- hour of the crime.
             case when t.is_start_known then t.started_at else date_trunc('day', t.reported_at, p_load.time_zone) end as occurred_at,
-            case when t.is_start_known and not t.is_date and t.shift is null then core.time_precision(t.occurred) else 'day' end as time_precision,
+            case
+                when not t.is_start_known then 'day'
+                when (t.is_date or t.shift is not null) and core.time_precision(t.occurred) = 'exact' then 'day'
+                else core.time_precision(t.occurred)
+            end as time_precision,
             case
                 when not t.is_whole then 'fields'
                 when t.published_at is null or least(t.started_at, t.published_at) < '1800-01-01' then 'time'

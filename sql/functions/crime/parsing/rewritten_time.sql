@@ -8,6 +8,13 @@ declare
     v_clock text;
     v_found text [];
 begin
+    -- Handle months that look like numbers or have a unit: 201903; 2019.03; 03.2019; 2019 03; 2019M03; 2019年3月.
+    -- "2019.1" is not accepted, because a spreadsheet writes October so.
+    if length(v_text) <= 9 then
+        v_text := regexp_replace(v_text, '^(19\d\d|20\d\d)\.?(0[1-9]|1[0-2])(\.0)?$', '\1-\2');
+        v_text := regexp_replace(v_text, '^(19\d\d|20\d\d)(?:[ _]|[- ]?m|[年년] ?)(\d\d?)[月월]?$', '\1-\2');
+        v_text := regexp_replace(v_text, '^(0?[1-9]|1[0-2])[. ](19\d\d|20\d\d)$', '\2-\1');
+    end if;
     if v_text ~ '^\d+(\.\d*)?$' then
         return core.time_of_number(v_text);
     end if;
@@ -15,12 +22,12 @@ begin
     v_text := rtrim(replace(regexp_replace(v_text, ' +', ' ', 'g'), '. ', '.'), '., ');
 
     -- Handle month names: Tuesday, March 5th, 2019; 05-Mar-19; 2019 March 5; 5 de marzo de 2019; 05MAR2019:22:40;
-    -- Mar-19.
+    -- Mar-19; 2019-Mar.
     v_text := replace(regexp_replace(v_text, '^(mon|tue|wed|thu|fri|sat|sun)[a-z]*[., ]+', ''), ' de ', ' ');
     v_name := substring(v_text from '[^\d\s.,:/+-]{3,}');
     if core.month_number(v_name) is not null then
         v_found := regexp_match(
-            ltrim(replace(v_text, v_name, ' '), ' -/.,'),
+            btrim(replace(v_text, v_name, ' '), ' -/.,'),
             '^(?:(\d{1,4})(?:st|nd|rd|th)?[-/., ]+)?(\d{4}(?!\d)|\d\d?(?![\d:.]))[ ,:]*(.*)$'
         );
         v_text := case
@@ -41,6 +48,9 @@ begin
     v_text := regexp_replace(regexp_replace(v_text, ':(?!\d)', ''), '(?<=\d) ?([ap])(m|\. ?m)?\.?(?= |$)', ' \1m');
     -- Normalise the zone: UTC+01:00; GMT-0500 (Eastern Standard Time); -05:00[America/New_York]; +0000 UTC.
     v_text := regexp_replace(regexp_replace(v_text, ' *([[(].*|(?<=[-+]\d{4}) utc)$', ''), ' (utc|gmt)(?=[-+])', ' ');
+
+    -- Drop the time of day after a month, as core.at_time_of_day does.
+    v_text := regexp_replace(v_text, '^(\d{4}[-/]\d\d?|\d\d?[-/]\d{4}) \d\d?:[\d:]+( [ap]m)?$', '\1');
 
     return case
         when v_text ~ '^\d\d?[-/]\d{4}$' then right(v_text, 4) || '-' || lpad(left(v_text, -5), 2, '0')
