@@ -44,6 +44,7 @@ begin
     perform core.mark_bare_withdrawals(v_load) where exists (select from core.crime_candidates as c where c.reason = 'time');
     perform core.match_crimes();
     perform core.follow_corrections(v_load);
+    perform core.supersede_retimed_crimes(v_load);
     perform core.find_missing_crimes(v_city, v_load);
     perform core.keep_missing_crimes(v_load);
     perform core.note_namesakes(v_load);

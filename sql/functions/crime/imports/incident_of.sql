@@ -3,7 +3,7 @@ language sql stable parallel safe security invoker
 as $$
 select case
     -- Crimes that have only a month, or no id of the publisher, may look alike by chance.
-    when p_row.time_precision <> 'month' and p_row.source_id !~ '^[0-9a-f]{32}@' then concat_ws(
+    when p_row.time_precision <> 'month' and not core.has_digest_id(p_row.source_id) then concat_ws(
         ' ', rtrim(p_row.source_id, '0123456789'), date_part('epoch', p_row.occurred_at), public.st_x(p_row.geom), public.st_y(p_row.geom),
         p_row.published_category
     )
