@@ -39,6 +39,11 @@ begin
     update core.crime_candidates as c set action = 'rejected', reason = 'pile'
     from jsonb_to_recordset(v_file.placeholders) as p (lon float8, lat float8, category text)
     where c.action = 'loaded' and st_x(c.geom) = p.lon and st_y(c.geom) = p.lat and c.category = coalesce(p.category, c.category);
+    perform core.reject_marked_crimes(v_file.placeholders);
+    -- A new mark of placeholders is judged by all rows.
+    if core.placeholder_marks(v_load) <> '[]' then
+        return null;
+    end if;
 
     -- Only all rows can show what a new source covers, or one that resumes after a gap.
     if exists (
@@ -69,6 +74,7 @@ begin
     if not core.follow_feed_corrections() then
         return null;
     end if;
+    perform core.supersede_retimed_crimes(v_load);
     perform core.keep_missing_crimes(v_load);
     perform core.leave_out_rows(v_load);
     return v_load;

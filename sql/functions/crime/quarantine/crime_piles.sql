@@ -56,15 +56,24 @@ towering as (
     ) as t
     where m.point_crimes >= greatest(30, t.file_crimes / 100, 5 * t.tenth)
     group by m.lon, m.lat, m.point_crimes, t.file_crimes, t.tenth
+),
+whole_points as (
+    -- If the towering points hold half of the file's rows or more, the publisher may use fixed locations such as
+    -- district centres. Their height alone then does not make them placeholders.
+    select w.lon, w.lat, w.crimes, w.is_placeholder and 2 * sum(w.crimes) over () < (select max(k.file_crimes) from kinds as k) as is_placeholder
+    from towering as w
+    union all
+    select g.lon, g.lat, g.crimes, g.is_placeholder from core.grouped_piles() as g where exists (select from busy)
+),
+judged as materialized (
+    select w.lon, w.lat, w.crimes, bool_or(w.is_placeholder) as is_placeholder from whole_points as w group by w.lon, w.lat, w.crimes
 )
 select m.lon, m.lat, m.category, m.crimes, true
 from masked as m
 where m.is_placeholder
 union all
--- If these busy points hold half of the file's rows or more, the publisher uses fixed locations such as district
--- centres. The points then do not count as placeholders.
-select w.lon, w.lat, null, w.crimes, w.is_placeholder and 2 * sum(w.crimes) over () < (select max(k.file_crimes) from kinds as k)
-from towering as w
+select w.lon, w.lat, null, w.crimes, w.is_placeholder
+from judged as w
 where not exists (select from masked as m where m.is_placeholder and m.lon = w.lon and m.lat = w.lat)
 $$;
 

@@ -7,11 +7,16 @@ set enable_nestloop = 'off'
 set enable_mergejoin = 'off' -- A merge join would sort the whole file, even if no point is suspect.
 as $$
 declare
+    v_marks constant jsonb := case when p_keeps_piles then '[]' else core.placeholder_marks(p_load) end;
+    v_marked constant bigint := core.reject_marked_crimes(v_marks);
     v_notes text [];
     v_placeholders jsonb;
 begin
     with piles as materialized (
-        select p.lon, p.lat, p.category, p.crimes, p.is_placeholder and not p_keeps_piles as is_rejected
+        select
+            p.lon, p.lat, p.category, p.crimes,
+            -- If the publisher marks more rows than the other piles have together, trust that those are real.
+            p.is_placeholder and not p_keeps_piles and (p.category is not null or sum(p.crimes) over () > v_marked) as is_rejected
         from core.crime_piles() as p
     ),
     rejected as (
@@ -21,6 +26,13 @@ begin
             and c.category = coalesce(p.category, c.category)
     )
     select array(
+        select format(
+            'Rows whose position the publisher marks as a placeholder: %s (%s). They are rejected. If they happened there, add --keep-piles',
+            v_marked, array_to_string((array_agg(format('%s is %L', p_load.header[m.place], m.field)))[:3], ', or ')
+        )
+        from jsonb_to_recordset(v_marks) as m (place integer, field text)
+        having v_marked > 0
+    ) || array(
         select format(
             '%s crimes%s lie on %s (latitude, longitude): %s',
             sum(p.crimes), ' of the category ' || p.category,
@@ -62,10 +74,10 @@ begin
         )
     ) into v_notes;
 
-    update core.crime_files as f set notes = f.notes || v_notes, placeholders = coalesce(f.placeholders, '[]') || v_placeholders
+    update core.crime_files as f set notes = f.notes || v_notes, placeholders = coalesce(f.placeholders, '[]') || v_marks || v_placeholders
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
 end
 $$;
 
 comment on function core.reject_placeholder_crimes(core.crime_loads, boolean) is
-'Rejects the rows of core.crime_candidates that lie on a placeholder point, unless p_keeps_piles is true. A publisher uses such a point for crimes whose real location is secret or unknown (see core.crime_piles). The function also adds notes to the import summary about such points, about crime names whose rows are almost all rejected, and about a lack of violent crime in the file.';
+'Rejects the rows of core.crime_candidates that lie on a placeholder point, unless p_keeps_piles is true. A publisher uses such a point for crimes whose real location is secret or unknown (see core.placeholder_marks and core.crime_piles). The function also adds notes to the import summary about such points, about crime names whose rows are almost all rejected, and about a lack of violent crime in the file.';

@@ -16,7 +16,7 @@ begin
         )
         when 'position' then format('%s: no position of EPSG:%s that can be read.', v_value, p_load.srid)
         when 'pile' then format(
-            '%s: so many crimes of its file lie on this point that it seems to stand for a secret or unknown place. If it is real, import the file with --keep-piles.', v_value
+            '%s: this point seems to stand for a secret or unknown place, because its file marks it so or has too many crimes on it. If it is real, import the file with --keep-piles.', v_value
         )
         when 'outside' then format(
             '%s: %s km from the streets of %s; at most 300 km are accepted.', v_value,

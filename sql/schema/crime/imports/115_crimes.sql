@@ -101,7 +101,7 @@ comment on column core.crime_files.has_hours is 'Whether the file''s time-of-day
 comment on column core.crime_files.empty_clocks is 'The times of day, as written, that the file uses as placeholders when only the date is known (see core.empty_clocks).';
 comment on column core.crime_files.notes is 'Notes for the operator on how the file was read.';
 comment on column core.crime_files.examples is 'Maps each rejection reason to the line number and value of the first row rejected for it.';
-comment on column core.crime_files.placeholders is 'The points whose rows were rejected (see core.crime_piles), as objects with lon, lat and category; null if they were not recorded.';
+comment on column core.crime_files.placeholders is 'The points whose rows were rejected (see core.crime_piles), as objects with lon, lat and category, and the file''s core.placeholder_marks; null if they were not recorded.';
 comment on column core.crime_files.time_unit is '"day" if the file''s hours are too doubtful to use, "month" if its days are too, and otherwise null (see core.judge_crime_times).';
 comment on column core.crime_files.merges_repeats is 'Whether the file has several rows for one crime (see core.mark_repeated_crimes).';
 comment on column core.crime_files.left_out is 'The number of rows that were neither loaded nor rejected, by reason: "no crime" or "repeat".';

@@ -173,6 +173,30 @@ def test_the_changes_of_a_list_of_victims_count_each_crime_once(db, portal, run,
     assert db.execute(CRIMES).fetchall() == found
 
 
+def test_the_changes_of_a_feed_follow_marks_and_added_hours(db, portal, run, monkeypatch):
+    monkeypatch.setattr(months, "FEW_ROWS", 0)
+    monkeypatch.setattr(months, "period", lambda _: 1)
+
+    def row(n, clock=None, **fields):
+        at = f"{date.today() - timedelta(days=2 + n % 20)} {clock or ROWS[n]['occurred'][11:]}"
+        return ROWS[n] | {"case_number": "", "occurred": at, "remark": "ok"} | fields
+
+    def publish(*added):
+        portal.rows += added
+        portal.edition += 1
+        is_partial = "changes only" in run("feeds", "refresh")
+        return is_partial, len(db.execute(CRIMES).fetchall())
+
+    rows = [row(n, "00:00:00", offence="Shooting") if n < 4 else row(n) for n in range(100)]
+    portal.rows, portal.page = rows, 1000
+    run("cities", "add", "Town")
+    assert publish(row(100), row(101, remark="District centroid")) == (False, 101)
+    assert publish(row(102), row(103, remark="District centroid")) == (True, 102)
+    for n in range(4):
+        portal.rows[n]["occurred"] = row(n, "21:15:00")["occurred"]
+    assert publish() == (True, 102)
+
+
 def test_a_table_that_restarts_with_the_year_is_imported(db, portal, run):
     run("cities", "add", "Town")
     portal.rows = [
