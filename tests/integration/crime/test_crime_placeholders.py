@@ -134,6 +134,11 @@ def test_a_month_without_a_day_is_loaded(imported, columns):
     assert "The hours in time are not used" in " ".join(named.notes)
 
 
+def test_a_date_as_short_as_a_month_keeps_its_hour(imported):
+    summary = imported(crimes([1] * 30, date="3-25-24"))
+    assert (summary.loaded, summary.without_hour) == (30, 0)
+
+
 def test_days_of_six_digits_are_not_taken_for_months(imported):
     rows = [row | {"date": f"2010{row['date'][-2:]}"} for row in crimes([1] * 30)]
     with pytest.raises(OperatorError, match="six digits"):

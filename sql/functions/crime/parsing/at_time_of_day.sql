@@ -14,7 +14,7 @@ declare
 begin
     -- Return only the date if the hour is a marker for "unknown", such as NULL, S/D or 99. A month gets no hour
     -- either: risk tells weekdays from weekends, and all its crimes would count for the weekday of the first.
-    if v_day like '____-__' or coalesce(v_text, '') !~ '\d' or v_text ~ '^(-\d+|9{2,4}|99:99(:99)?)$' then
+    if v_day ~ '^\d{4}-\d\d$' or coalesce(v_text, '') !~ '\d' or v_text ~ '^(-\d+|9{2,4}|99:99(:99)?)$' then
         return v_day;
     elsif v_text ~ '^\d{1,4}$' then
         v_text := case when p_has_hours and length(v_text) <= 2 then v_text || ':00' else regexp_replace(lpad(v_text, 4, '0'), '(..)$', ':\1') end;
