@@ -414,7 +414,8 @@ var WRITE_MS = 2e3;
 var storageError = () => new SafeRouteError(0, "", "The storage of this device cannot be read.");
 function guard() {
   let missedMs = 0;
-  let hasFailed = false;
+  let lateSince = 0;
+  let hasWarned = false;
   return async (work, limitMs) => {
     const attempt = async () => {
       try {
@@ -427,10 +428,12 @@ function guard() {
       }
     };
     const isDone = await within(limitMs > missedMs ? limitMs : 20, attempt());
+    if (!missedMs) lateSince = Date.now() - limitMs;
     if (isDone === void 0) missedMs = Math.max(missedMs, limitMs);
-    if (!isDone && !hasFailed) console.warn("Safe Route's storage has failed. The client goes on in memory, which a restart loses.");
-    hasFailed = !isDone;
-    return !hasFailed;
+    const hasFailed = isDone === void 0 ? Date.now() - lateSince >= FIRST_READ_MS : !isDone;
+    if (hasFailed && !hasWarned) console.warn("Safe Route's storage has failed. The client goes on in memory, which a restart loses.");
+    hasWarned = hasFailed;
+    return isDone === true;
   };
 }
 
@@ -547,7 +550,7 @@ var Provider = class {
   #values;
   #asked = 0;
   #answered = 0;
-  /** Who has signed out. The function may still give her token for a while, so no call is assumed to be hers. */
+  /** This person has signed out. The function may still return her token for a while, so a timeout never falls back on her. */
   #left = null;
   /** Whether the function has given a token, and now gives none. Its person has then signed out at the identity provider. */
   #hasNobody = false;
@@ -572,7 +575,7 @@ var Provider = class {
   async knownOwner() {
     return this.last ? subjectOf(this.last) : await this.#values.peek("token-owner") ?? null;
   }
-  /** Ask who is present. */
+  /** Ask the token function who is signed in. If it fails or is slow, return the last person known. */
   async owner() {
     const asking = this.token().catch(() => null);
     const known = this.knownOwner();
@@ -580,7 +583,7 @@ var Provider = class {
     const token = await within(ASK_MS, asking) ?? (await assumed() ? null : await asking);
     return token ? subjectOf(token) : assumed();
   }
-  /** Note that a person has made a call, and so is really there. */
+  /** Record that a person has made a call, and so is signed in again. */
   confirm(person) {
     if (person === this.#left) this.#values.write("token-owner", person);
     this.#left = null;
@@ -683,7 +686,7 @@ var Auth = class {
   #listeners = [];
   /** The access token of the last session seen. It carries an SOS if the storage is erased. */
   #lastAccess;
-  /** The token whose end was announced last. */
+  /** The `onEnded` listeners were last called for this token, and are not called for it again. */
   #announced;
   #renewal;
   /** @internal */
@@ -755,7 +758,7 @@ var Auth = class {
     });
     return this.#renewal.catch((error) => lasts(SPARE_MS) ? session.access : Promise.reject(error));
   }
-  /** @internal Return who is present. She can still call for help after somebody else has ended her session. */
+  /** @internal Return the current person's id. She can still call for help after somebody else has ended her session. */
   async owner() {
     return this.#provider ? this.#provider.owner() : (await this.#session())?.person ?? subjectOf(await this.#lastToken());
   }
@@ -763,7 +766,7 @@ var Auth = class {
   knownOwner() {
     return this.#provider?.knownOwner() ?? this.owner();
   }
-  /** @internal Return the person to whom a new call belongs. If only the storage knows her, that gets some time to recover. */
+  /** @internal Return the person to whom a new call belongs. An unreadable session is retried for FIRST_READ_MS. */
   async requireOwner() {
     for (const until = Date.now() + FIRST_READ_MS; ; await sleep(250)) {
       const person = await this.owner().catch((error) => Date.now() < until ? void 0 : Promise.reject(error));
@@ -988,7 +991,7 @@ function combined(first, calls, most) {
 var Order = class {
   #passed = /* @__PURE__ */ new WeakSet();
   #errors = /* @__PURE__ */ new WeakMap();
-  /** Until when each person's function is over its rate limit. */
+  /** Maps a person and a function to the time at which their rate limit ends. */
   #limitedUntil = /* @__PURE__ */ new Map();
   #batchSize = 100;
   laneOf(call) {
@@ -997,7 +1000,7 @@ var Order = class {
     if (isAllClear(call) || call.name === "acknowledge_alert") return "answers";
     return call.given.journey_id ? "watch" : "rest";
   }
-  /** Return a lane's next request. `failed` has the groups that were tried in vain in this round. */
+  /** Return a lane's next request. `failed` has the groups that have failed in this round. */
   next(lane, waiting, failed) {
     const actions = waiting.filter((call) => !isPositions(call));
     const own = waiting.filter((call) => this.laneOf(call) === lane && !failed.has(groupOf(call)));
@@ -1010,7 +1013,7 @@ var Order = class {
     if (lane === "watch") return { ...combined(first, track, FEWEST_POINTS), passed: track };
     return combined(first, track, Math.min(this.#batchSize, MOST_POINTS[first.name]));
   }
-  /** Learn from an attempt. */
+  /** Update the rate limits, the error counts and the batch size after an attempt. */
   note({ call, passed }, isFinal, error, tookMs) {
     const { status = 0, retryAfter = 0 } = error instanceof SafeRouteError ? error : {};
     if (status === 429) this.#limitedUntil.set(`${call.person} ${call.name}`, Date.now() + retryAfter * 1e3);
@@ -1046,7 +1049,7 @@ var byAge = (a, b) => (a.order ?? 0) - (b.order ?? 0) || (a.id ?? 0) - (b.id ?? 
 var Queue = class {
   #storage;
   #onGone;
-  /** Each call, with the tick at which this client last stored it. */
+  /** Maps each call to the tick at which this client last stored it. */
   #calls = /* @__PURE__ */ new Map();
   /** The calls other than positions. There are only a few. */
   #actions = /* @__PURE__ */ new Set();
@@ -1060,6 +1063,7 @@ var Queue = class {
   #pressedHere = /* @__PURE__ */ new WeakSet();
   #reading = guard();
   #writing = guard();
+  /** This counter orders the client's reads and writes, so that a slow read cannot undo a later write. */
   #tick = 0;
   #loadedAt = 0;
   #lastOrder = 0;
@@ -1115,13 +1119,13 @@ var Queue = class {
     }
     await this.#drop(calls);
   }
-  /** Take over what an earlier run or another client has stored. */
+  /** Load the calls that an earlier run or another client has stored. */
   async load() {
     const began = ++this.#tick;
     const limitMs = this.isLoaded || this.size ? WRITE_MS : FIRST_READ_MS;
     await this.#reading(async () => this.#merge(await this.#storage.all(), began), limitMs);
   }
-  /** Store what the storage has refused earlier, the positions last. */
+  /** Retry the failed writes, those of positions last. */
   async catchUp() {
     for (const call of [...this.#actions, ...this.#unstored]) {
       if (this.#unstored.has(call) && !await this.store(call)) return;
@@ -1216,7 +1220,7 @@ var Outbox = class {
   #order = new Order();
   #drains = LANES.map((lane) => coalesced(mutex(), () => this.#drain(lane)));
   #listeners = [];
-  /** @internal The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
+  /** @internal The first attempt of the newest SOS. It resolves after RETRY_MS at the latest, so that a retry can begin. */
   firstAttempt;
   #timer;
   /** Sends what an earlier run has left, unless the app flushes first. */
@@ -1326,7 +1330,7 @@ var Outbox = class {
   async #own() {
     return this.queue.size ? this.queue.all(await this.#parts.auth.knownOwner()) : [];
   }
-  /** Flush again soon. An idle client only looks for what another has left, and does not keep Node.js running for that. */
+  /** Flush again soon. An idle client only looks for other clients' calls, and does not keep Node.js running for that. */
   #retryLater(hasWork) {
     if (this.isClosed || !(hasWork || this.#timer || this.#parts.isShared)) return;
     this.#timer ??= setTimeout(() => {
@@ -1443,7 +1447,7 @@ var Values = class {
       if (this.#writes.get(key) === number) this.#unstored.delete(key);
     }, WRITE_MS);
   }
-  /** Store what the storage has refused earlier. */
+  /** Retry the failed writes. */
   async catchUp() {
     await Promise.all([...this.#unstored].map((key) => this.write(key, this.#known.get(key))));
   }
@@ -1726,7 +1730,7 @@ function keyValueStorage(store, name = "saferoute") {
     return call?.given ? { ...call, id: Number(key.slice(calls.length)) } : void 0;
   }
   return {
-    // A value is also found in the old text, so that an SOS waits neither for the copying nor for the room that it needs.
+    // A read falls back on the old text, so that an SOS gets its token even if the migration is slow or the storage is full.
     async read(key) {
       const old = intact(await store.getItem(name), parseContents);
       const text = await store.getItem(values + key);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
-import { memoryStorage, SafeRoute } from "../../../clients/typescript/dist/index.js";
+import { memoryStorage, SafeRoute, Values } from "../../../clients/typescript/dist/index.js";
 
 const [url, token] = process.argv.slice(2);
 let isOnline = false;
@@ -77,4 +77,12 @@ test("a long queue leaves the storage in small steps, and each call only once", 
   for (let n = 0; n < 110; n++) await slow.outbox.add("record_alert_points", { points: [{ recorded_at: api.time(-n), lon: 1, lat: 2 }] });
   assert(await slow.outbox.flush());
   assert.deepEqual({ most, drops }, { most: 10, drops: 110 });
+});
+
+test("an error of the storage is reported, but one late read is not", async (context) => {
+  const { mock } = context.mock.method(console, "warn", () => {});
+  await new Values({ read: () => new Promise(() => {}) }).peek("device");
+  assert.equal(mock.callCount(), 0);
+  await new Values({ read: () => Promise.reject(new Error()) }).peek("device");
+  assert.equal(mock.callCount(), 1);
 });
