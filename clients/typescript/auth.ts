@@ -10,7 +10,7 @@ import type { Session, Values } from "./values.js";
 
 /** A token is renewed this long before it expires. */
 const SPARE_MS = 60000;
-/** An SOS may need a renewal, so that waits only briefly for another tab's. The server lets both send the same refresh token. */
+/** A renewal waits only briefly for another tab's lock, because an SOS may need it. Both tabs may send the same refresh token. */
 const LOCK_MS = 2000;
 const ENDED = /^(SR041|SR230)$/;
 /** A new token may help after these errors. A wrong password has status 401 too, and would be counted twice. */
@@ -20,7 +20,7 @@ const hasCode = (error: unknown, codes: RegExp) => error instanceof SafeRouteErr
 /** The status is 401, because signing in helps and a better network does not. */
 const unreadable = () => new SafeRouteError(401, "", "The storage of this device cannot be read. Sign in again.");
 
-/** What the queue does at a change of account. */
+/** These functions let the queue send a person's calls while it has her token. */
 interface Hooks {
   afterSignIn(): void;
   beforeSignOut(): Promise<unknown> | undefined;
@@ -35,7 +35,7 @@ export class Auth {
   readonly #listeners: ((person: string | null) => unknown)[] = [];
   /** The access token of the last session seen. It carries an SOS if the storage is erased. */
   #lastAccess: string | undefined;
-  /** The token whose end was announced last. */
+  /** The `onEnded` listeners were last called for this token, and are not called for it again. */
   #announced: string | undefined;
   #renewal: Promise<string | null> | undefined;
 
@@ -122,7 +122,7 @@ export class Auth {
     return this.#renewal.catch((error) => (lasts(SPARE_MS) ? session.access : Promise.reject(error)));
   }
 
-  /** @internal Return who is present. She can still call for help after somebody else has ended her session. */
+  /** @internal Return the current person's id. She can still call for help after somebody else has ended her session. */
   async owner(): Promise<string | null> {
     return this.#provider ? this.#provider.owner() : ((await this.#session())?.person ?? subjectOf(await this.#lastToken()));
   }
@@ -132,7 +132,7 @@ export class Auth {
     return this.#provider?.knownOwner() ?? this.owner();
   }
 
-  /** @internal Return the person to whom a new call belongs. If only the storage knows her, that gets some time to recover. */
+  /** @internal Return the person to whom a new call belongs. An unreadable session is retried for FIRST_READ_MS. */
   async requireOwner(): Promise<string> {
     for (const until = Date.now() + FIRST_READ_MS; ; await sleep(250)) {
       const person = await this.owner().catch((error) => (Date.now() < until ? undefined : Promise.reject(error)));
@@ -219,7 +219,7 @@ export class Auth {
     if (session) {
       this.#lastAccess = session.access;
     } else if (this.#lastAccess) {
-      // Another tab has signed out or met the end of the session, or the storage was erased.
+      // Another tab has signed out or found that the session has ended, or the storage was erased.
       if ((await this.#values.peek("ended-session")) === "") this.#lastAccess = undefined;
       if (this.#lastAccess) this.#announce(this.#lastAccess);
     }

@@ -3,7 +3,7 @@ import { nextNumber } from "./ids.js";
 import { parseContents, type QueuedCall, type Storage } from "./storage.js";
 import { mutex } from "./timing.js";
 
-/** So many entries are read at a time. All at once could use up the file descriptors. */
+/** This many entries are read at a time. All at once could use up the file descriptors. */
 const PARALLEL_READS = 50;
 
 /** The methods of React Native's AsyncStorage that the client uses. */
@@ -57,7 +57,7 @@ export function keyValueStorage(store: KeyValueStore, name = "saferoute"): Stora
   }
 
   return {
-    // A value is also found in the old text, so that an SOS waits neither for the copying nor for the room that it needs.
+    // A read falls back on the old text, so that an SOS gets its token even if the migration is slow or the storage is full.
     async read(key) {
       const old = intact(await store.getItem(name), parseContents);
       const text = await store.getItem(values + key);

@@ -8,11 +8,11 @@ export const LANES = ["sos", "answers", "watch", "rest"] as const;
 export type Lane = (typeof LANES)[number];
 
 const MOST_POINTS: Record<string, number> = { record_points: 1000, record_alert_points: 100 };
-/** So many of the newest positions go ahead. They show the server how she moves, and take 0.2 s at 64 kbit/s. */
+/** This many new positions are sent before the backlog. They show how she moves, and take 0.2 s at 64 kbit/s. */
 const FEWEST_POINTS = 10;
 /** A batch should take this long, because a more urgent request must share the link with it. */
 const BATCH_MS = 3000;
-/** A call that has had so many error responses in a row fails for a reason of its own, and not because of the network. */
+/** A call that has had this many error responses in a row fails for a reason of its own, and not because of the network. */
 const STUCK_AFTER = 3;
 const DEADLINES = ["watch_journey", "extend_watch"];
 
@@ -22,17 +22,17 @@ export const isPositions = ({ name, given }: QueuedCall): boolean => name in MOS
 /** Return whether `end` is the end of the walk whose deadline `call` sets. */
 export const isEndedBy = (call: QueuedCall, end: QueuedCall): boolean =>
   end.name === "end_journey" && DEADLINES.includes(call.name) && call.given.journey_id === end.given.journey_id;
-/** Return what a failure holds back: the call, or all positions of its walk. */
+/** Return the key of the calls that are skipped after this one has failed. All positions of a walk share one key. */
 export const groupOf = (call: QueuedCall): unknown => (isPositions(call) ? (call.given.journey_id ?? call.name) : call);
 
-/** One request. */
+/** A batch is one request, which may combine several queued calls. */
 export interface Batch {
   call: QueuedCall;
-  /** The queued calls that it carries whole. */
+  /** These queued calls are sent in full. */
   parts: QueuedCall[];
-  /** A queued call of which it carries only the newest positions, and the positions that are left. */
+  /** Only the newest positions of this call are sent. `points` stay in the queue. */
   split?: { call: QueuedCall; points: unknown[] };
-  /** The positions that are no longer the newest once it has arrived. */
+  /** These positions move to the last lane once the request has been answered. */
   passed?: QueuedCall[];
 }
 
@@ -53,7 +53,7 @@ function combined(first: QueuedCall, calls: QueuedCall[], most: number): Batch {
 export class Order {
   readonly #passed = new WeakSet<QueuedCall>();
   readonly #errors = new WeakMap<QueuedCall, number>();
-  /** Until when each person's function is over its rate limit. */
+  /** Maps a person and a function to the time at which their rate limit ends. */
   readonly #limitedUntil = new Map<string, number>();
   #batchSize = 100;
 
@@ -64,7 +64,7 @@ export class Order {
     return call.given.journey_id ? "watch" : "rest";
   }
 
-  /** Return a lane's next request. `failed` has the groups that were tried in vain in this round. */
+  /** Return a lane's next request. `failed` has the groups that have failed in this round. */
   next(lane: Lane, waiting: QueuedCall[], failed: Set<unknown>): Batch | undefined {
     const actions = waiting.filter((call) => !isPositions(call));
     const own = waiting.filter((call) => this.laneOf(call) === lane && !failed.has(groupOf(call)));
@@ -78,7 +78,7 @@ export class Order {
     return combined(first, track, Math.min(this.#batchSize, MOST_POINTS[first.name]));
   }
 
-  /** Learn from an attempt. */
+  /** Update the rate limits, the error counts and the batch size after an attempt. */
   note({ call, passed }: Batch, isFinal: boolean, error: unknown, tookMs: number): void {
     const { status = 0, retryAfter = 0 } = error instanceof SafeRouteError ? error : {};
     if (status === 429) this.#limitedUntil.set(`${call.person} ${call.name}`, Date.now() + retryAfter * 1000);
@@ -97,9 +97,9 @@ export class Order {
 
   /** Return whether a call must wait for an earlier one. Nothing waits for positions, which an overloaded server refuses first. */
   #dependsOn(call: QueuedCall, earlier: QueuedCall): boolean {
-    // Good news must not overtake a call for help, and the server discards the positions of an alert that it does not have.
+    // An all-clear or an arrival must not overtake an SOS, and the server discards the positions of an alert that it does not have.
     if (isSos(earlier)) return isAllClear(call) || ["end_journey", "record_alert_points"].includes(call.name);
-    // Of her two codes, the last one counts.
+    // All-clears keep their order, because the last code that she entered counts.
     if (isAllClear(call)) return isAllClear(earlier);
     const ids = Object.keys(call.given).filter((field) => field.endsWith("_id") && call.given[field]);
     if (!ids.length) return call.name === earlier.name;

@@ -24,7 +24,7 @@ export interface Outcome {
   error?: unknown;
 }
 
-/** What the queue needs of its client. */
+/** The outbox uses these parts of its client. */
 interface Parts {
   storage: Storage;
   values: Values;
@@ -52,7 +52,7 @@ export class Outbox {
   readonly #order = new Order();
   readonly #drains = LANES.map((lane) => coalesced(mutex(), () => this.#drain(lane)));
   readonly #listeners: ((outcome: Outcome) => unknown)[] = [];
-  /** @internal The first attempt of the newest SOS. If it hangs, this resolves, and the queue sends a second one beside it. */
+  /** @internal The first attempt of the newest SOS. It resolves after RETRY_MS at the latest, so that a retry can begin. */
   firstAttempt: Promise<unknown> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Sends what an earlier run has left, unless the app flushes first. */
@@ -171,7 +171,7 @@ export class Outbox {
   /** An SOS may join the earlier alert, and an all-clear that arrived afterwards would end both. */
   #withdrawAllClears({ person, subject }: QueuedCall): Promise<unknown> {
     const outdated = this.queue.actions(person).filter((other) => isAllClear(other) && (other.subject ?? subject) === subject);
-    // Her code may be the duress code, so it is still sent, in a call that knows no news and thus ends nothing.
+    // Her code may be the duress code, so it is still sent, but its `news` or `said_at` keeps it from ending the new SOS.
     const codes = outdated.filter(({ given }) => given.code && (given.alert_id || given.said_at));
     const kept = codes.map(({ name, given }) => ({ name, person, key: newId(), given: given.alert_id ? { ...given, news: 0 } : given }));
     return Promise.all([...kept.map((call) => this.queue.add(call)), this.queue.remove(outdated)]);
@@ -186,7 +186,7 @@ export class Outbox {
     return this.queue.size ? this.queue.all(await this.#parts.auth.knownOwner()) : [];
   }
 
-  /** Flush again soon. An idle client only looks for what another has left, and does not keep Node.js running for that. */
+  /** Flush again soon. An idle client only looks for other clients' calls, and does not keep Node.js running for that. */
   #retryLater(hasWork: boolean): void {
     if (this.isClosed || !(hasWork || this.#timer || this.#parts.isShared)) return;
     this.#timer ??= setTimeout(() => {

@@ -1,4 +1,4 @@
-/** The tokens that the app gives, and whose they are. */
+/** Get tokens from the app's `token` option, and track which person they belong to. */
 import { within } from "./timing.js";
 import type { Values } from "./values.js";
 
@@ -26,7 +26,7 @@ export class Provider {
   readonly #values: Values;
   #asked = 0;
   #answered = 0;
-  /** Who has signed out. The function may still give her token for a while, so no call is assumed to be hers. */
+  /** This person has signed out. The function may still return her token for a while, so a timeout never falls back on her. */
   #left: string | null = null;
   /** Whether the function has given a token, and now gives none. Its person has then signed out at the identity provider. */
   #hasNobody = false;
@@ -56,7 +56,7 @@ export class Provider {
     return this.last ? subjectOf(this.last) : ((await this.#values.peek<string>("token-owner")) ?? null);
   }
 
-  /** Ask who is present. */
+  /** Ask the token function who is signed in. If it fails or is slow, return the last person known. */
   async owner(): Promise<string | null> {
     const asking = this.token().catch(() => null);
     const known = this.knownOwner();
@@ -65,7 +65,7 @@ export class Provider {
     return token ? subjectOf(token) : assumed();
   }
 
-  /** Note that a person has made a call, and so is really there. */
+  /** Record that a person has made a call, and so is signed in again. */
   confirm(person: string): void {
     if (person === this.#left) this.#values.write("token-owner", person);
     this.#left = null;

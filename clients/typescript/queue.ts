@@ -13,7 +13,7 @@ const byAge = (a: QueuedCall, b: QueuedCall) => (a.order ?? 0) - (b.order ?? 0) 
 export class Queue {
   readonly #storage: Storage;
   readonly #onGone: (calls: QueuedCall[]) => unknown;
-  /** Each call, with the tick at which this client last stored it. */
+  /** Maps each call to the tick at which this client last stored it. */
   readonly #calls = new Map<QueuedCall, number>();
   /** The calls other than positions. There are only a few. */
   readonly #actions = new Set<QueuedCall>();
@@ -27,6 +27,7 @@ export class Queue {
   readonly #pressedHere = new WeakSet<QueuedCall>();
   readonly #reading = guard();
   readonly #writing = guard();
+  /** This counter orders the client's reads and writes, so that a slow read cannot undo a later write. */
   #tick = 0;
   #loadedAt = 0;
   #lastOrder = 0;
@@ -93,14 +94,14 @@ export class Queue {
     await this.#drop(calls);
   }
 
-  /** Take over what an earlier run or another client has stored. */
+  /** Load the calls that an earlier run or another client has stored. */
   async load(): Promise<void> {
     const began = ++this.#tick;
     const limitMs = this.isLoaded || this.size ? WRITE_MS : FIRST_READ_MS;
     await this.#reading(async () => this.#merge(await this.#storage.all(), began), limitMs);
   }
 
-  /** Store what the storage has refused earlier, the positions last. */
+  /** Retry the failed writes, those of positions last. */
   async catchUp(): Promise<void> {
     for (const call of [...this.#actions, ...this.#unstored]) {
       if (this.#unstored.has(call) && !(await this.store(call))) return;
@@ -112,7 +113,7 @@ export class Queue {
     const { given } = call;
     const id = await this.#storage.put({ ...call });
     call.id ??= id;
-    // While the storage took its time, the call may have been answered, or stored by a second attempt.
+    // During the write, the call may have been answered, or stored by a second attempt.
     if (!this.#calls.has(call) || call.id !== id) {
       this.#removed.set({ ...call, id }, ++this.#tick);
       await this.#storage.drop(id);

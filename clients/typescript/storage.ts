@@ -100,7 +100,7 @@ export function textStorage(load: () => Promise<string | null>, save: (text: str
     }
     return known.contents;
   };
-  // The changes that are waiting share one save, so a batch of positions leaves the queue for the price of one.
+  // The changes that are waiting share one save, so dropping a batch of positions rewrites the text only once.
   const saveAll = coalesced(mutex(), () => {
     const taken = acts.splice(0);
     return savingText(async () => {

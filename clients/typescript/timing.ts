@@ -33,7 +33,7 @@ export const backoffMs = (failures: number): number => Math.random() * Math.min(
 
 export type Mutex = <T>(work: () => Promise<T>) => Promise<T>;
 
-/** Return a function that runs one piece of work at a time, in order. Work that hangs is passed after `patienceMs`. */
+/** Return a function that runs one piece of work at a time, in order. The next piece waits for `patienceMs` at most. */
 export function mutex(patienceMs?: number): Mutex {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {

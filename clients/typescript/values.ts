@@ -60,7 +60,7 @@ export class Values {
     }, WRITE_MS);
   }
 
-  /** Store what the storage has refused earlier. */
+  /** Retry the failed writes. */
   async catchUp(): Promise<void> {
     await Promise.all([...this.#unstored].map((key) => this.write(key, this.#known.get(key))));
   }

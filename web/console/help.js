@@ -33,7 +33,8 @@ const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
 /**
  * The current alert, as last returned by the server. Besides the server's states, this page uses its own: sending, unsent, withdrawn,
  * signed_out and failed. The page also adds `isHere`, which is true if the SOS or the walk began on this device, and
- * `isKnownUnheard` if nobody can have been alerted. A missing response alone does not prove that.
+ * `isKnownUnheard` if nobody can have been alerted. A missing response alone does not prove that. `needsSignIn` means that the
+ * server has refused the page's token, and `lacksPosition` that the GPS has given no position since the SOS.
  * @type {any}
  */
 let alert = null;

@@ -8,7 +8,7 @@ import { read, values, write } from "./store.js";
 const CHECK_MS = 3000;
 const CONFIRM_MS = 30000;
 
-/** What waits for the confirmation of each position, by its time. @type {Map<string, (isConfirmed: boolean) => void>} */
+/** Maps the time of each unconfirmed position to its callback. @type {Map<string, (isConfirmed: boolean) => void>} */
 const unconfirmed = new Map();
 
 export const { outbox } = api;
@@ -75,7 +75,7 @@ outbox.onOutcome(async ({ call, answer, error, isFinal }) => {
   }
 });
 
-/** Store what the storage has refused, and ask the browser to go on sending the queue after this page has closed. */
+/** Retry the storage's failed writes, and ask the browser to go on sending the queue after this page has closed. */
 export function keepTrying() {
   setInterval(async () => {
     values.catchUp();

@@ -24,7 +24,7 @@ _SPARE_S = 60
 
 @dataclass(slots=True)
 class Caller:
-    """The person whose tokens alone carry a call. If it is None, the first attempt sets it."""
+    """A call is sent only with tokens of `person`. If that is None, the first attempt sets it."""
 
     person: str | None = None
 
@@ -44,7 +44,7 @@ class Auth:
         self._values = values
         self._provider = None if given is None else Provider(given, values)
         self._listeners: list[Callable[[str | None], object]] = []
-        self._last_access: str | None = None  # It carries an SOS if the storage is erased.
+        self._last_access: str | None = None  # An SOS uses it if the storage is erased.
         self._announced: str | None = None
         self._on_sign_in = on_sign_in
         self._before_sign_out = before_sign_out
@@ -235,7 +235,7 @@ class Auth:
             self._last_access = session["access"]
         elif self._last_access and self._values.read("ended-session") == "":
             self._last_access = None
-        elif self._last_access:  # Another client has met its end, or the storage was erased.
+        elif self._last_access:  # The session has ended elsewhere, or the storage was erased.
             self._announce(self._last_access)
         return session
 

@@ -14,7 +14,7 @@ from saferoute_client.errors import SafeRouteError
 WAIT_S = 1
 """This is the longest that a hanging storage delays an SOS."""
 FIRST_READ_S = 10
-"""How long the client waits for something that only the storage knows."""
+"""A read may take this long if there is no copy in memory to fall back on."""
 
 logger = logging.getLogger("saferoute.client")
 
@@ -23,7 +23,7 @@ class Guard:
     """Runs the work of a storage in order, in a thread that the client need not wait for."""
 
     def __init__(self, *, is_inline: bool) -> None:
-        """`is_inline` spares the thread, for a storage that cannot hang."""
+        """With `is_inline`, use the caller's thread. That suits a storage that cannot hang."""
         self._is_inline = is_inline
         self._jobs: deque[tuple[Callable[[], Any], Future[Any]]] = deque()
         self._lock = threading.Lock()

@@ -11,11 +11,11 @@ from saferoute_client.storage import QueuedCall
 
 _MOST_POINTS = {"record_points": 1000, "record_alert_points": 100}
 _FEWEST_POINTS = 10
-"""So many of the newest positions go ahead. They show how she moves, in 0.2 s at 64 kbit/s."""
+"""This many new positions are sent before the backlog. They take 0.2 s at 64 kbit/s."""
 _BATCH_S = 3
 """A batch should take this long, because a more urgent request must share the link with it."""
 _STUCK_AFTER = 3
-"""After so many error responses in a row, a call fails for a reason of its own."""
+"""After this many error responses in a row, a call fails for a reason of its own."""
 _DEADLINES = {"watch_journey", "extend_watch"}
 
 
@@ -37,7 +37,7 @@ class Entry:
         has_points = isinstance(call["given"].get("points"), list)
         self.is_positions = has_points and self.name in _MOST_POINTS
         self.group: object = f"{self.name} {self.walk}" if self.is_positions else object()
-        """What a failure holds back: this call, or all positions of its walk."""
+        """After a failure, a round skips the whole group. A walk's positions are one group."""
         self.is_made_here = False
         self.errors = 0
         self.lane = Lane.WATCH if self.walk or self.is_positions else Lane.REST
@@ -53,16 +53,16 @@ class Entry:
 
 @dataclass(slots=True)
 class Batch:
-    """One request."""
+    """One request, which may combine several queued calls."""
 
     first: Entry
     call: QueuedCall
     parts: list[Entry]
-    """The queued calls that it carries whole."""
+    """These queued calls are sent in full."""
     split: tuple[Entry, list[Any]] | None = None
-    """A call of which it carries only the newest positions, and the positions that are left."""
+    """Only the newest positions of this call are sent. The listed ones stay in the queue."""
     passed: list[Entry] = field(default_factory=list)
-    """The positions that are no longer the newest once it has arrived."""
+    """These positions move to the last lane once the request has been answered."""
 
 
 def _combined(track: list[Entry], most: int) -> Batch:
@@ -106,7 +106,7 @@ class Order:
         return batch
 
     def note(self, batch: Batch, is_final: bool, error: Exception | None, took_s: float) -> None:
-        """Learn from an attempt."""
+        """Update the rate limits, the error counts and the batch size after an attempt."""
         first = batch.first
         first.errors = first.errors + 1 if getattr(error, "status", 0) else 0
         if isinstance(error, SafeRouteError) and error.status == 429:
@@ -133,10 +133,10 @@ class Order:
         Nothing waits for positions, which an overloaded server refuses first.
         """
         if earlier.name == SOS:
-            # Good news must not overtake an SOS, and the server discards positions without one.
+            # An all-clear must not overtake an SOS, and the server discards positions without one.
             return entry.name in (*ALL_CLEARS, "end_journey", "record_alert_points")
         if entry.name in ALL_CLEARS:
-            return earlier.name in ALL_CLEARS  # Of her two codes, the last one counts.
+            return earlier.name in ALL_CLEARS  # The last code that she entered counts.
         if entry.walk:
             return entry.walk == earlier.walk and self._depends_in_walk(entry, earlier)
         given, other = entry.call["given"], earlier.call["given"]

@@ -1,4 +1,4 @@
-"""The tokens that the app gives, and whose they are."""
+"""Get tokens from the app's `token` option, and track which person they belong to."""
 
 import asyncio
 import inspect
@@ -34,8 +34,8 @@ class Provider:
         self._values = values
         self._asked = self._answered = 0
         self._asking: set[asyncio.Task[str | None]] = set()
-        # Who has signed out. The function may still give her token for a while, so no call is
-        # assumed to be hers.
+        # This person has signed out. The function may still return her token for a while, so a
+        # timeout never falls back on her.
         self._left: str | None = None
         # If the function stops giving tokens, its person has signed out at the identity provider.
         self._has_nobody = False
@@ -64,7 +64,7 @@ class Provider:
         return subject_of(self.last) if self.last else self._values.read("token-owner")
 
     async def owner(self) -> str | None:
-        """Ask who is present. If nobody is known, this raises what the function raises."""
+        """Ask the token function who is signed in. Its errors are raised if nobody is known."""
         known = self.known_owner()
         if isinstance(self._given, str):
             return known
@@ -80,7 +80,7 @@ class Provider:
         return None if self._has_nobody else known
 
     def confirm(self, person: str) -> None:
-        """Note that a person has made a call, and so is really there."""
+        """Record that a person has made a call, and so is signed in again."""
         if person == self._left:
             self._values.write("token-owner", person)
         self._left = None

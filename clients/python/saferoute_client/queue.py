@@ -97,7 +97,7 @@ class Queue:
             self._undropped.difference_update(entries)
 
     def load(self) -> list[Entry]:
-        """Take over what others have stored, and return the calls that they have taken out."""
+        """Load the stored calls, and return those that another client has removed."""
         try:
             listed: list[Any] = self._guard.read(lambda: list(self._storage.all()))
         except SafeRouteError:
@@ -122,7 +122,7 @@ class Queue:
         return gone
 
     def catch_up(self) -> None:
-        """Repeat what the storage has refused earlier, the positions last."""
+        """Retry the failed writes, those of positions last."""
         if self._guard.is_stuck:
             return
         self.remove(list(self._undropped))

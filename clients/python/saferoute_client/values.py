@@ -54,6 +54,6 @@ class Values:
         return key not in self._unstored
 
     def catch_up(self) -> None:
-        """Store what the storage has refused earlier."""
+        """Retry the failed writes."""
         for key in () if self._guard.is_stuck else tuple(self._unstored):
             self.write(key, self._known[key])
