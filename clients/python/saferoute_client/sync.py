@@ -108,7 +108,7 @@ class SyncSafeRoute(Blocking):
 
     def __init__(self, url: str, *, token: Token | None = None, **options: Any) -> None:
         """Take the options of `SafeRoute`. A `token` function may block."""
-        given = partial(asyncio.to_thread, token) if callable(token) else token
+        given: Any = partial(asyncio.to_thread, token) if callable(token) else token
         super().__init__(_Confirming(url, token=given, **options))
         if options.get("storage") is not None:
             _run(self._inner.outbox.wake)
