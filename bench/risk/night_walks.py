@@ -5,132 +5,44 @@ number of crimes near the walk, its length, its metres on isolated ways (see yar
 traffic that it meets (see street_map.py). The same trips at 13:00 show how often an answer warns.
 """
 
-import csv
 from collections.abc import Callable, Sequence
-from itertools import islice
-from pathlib import Path
-from typing import NamedTuple
 
 import numpy as np
-import psycopg
 import shapely
 
 from bench.harness.cities import map_of
+from bench.harness.postgres import BenchServer
 from bench.report import Result
-from bench.risk import answers
-from bench.risk.answers import BALTIMORE, DAY, NIGHT, PORTO, WASHINGTON, Answer, City, Pair
-from bench.risk.detours import Network
-from bench.risk.street_map import StreetMap, projected
-from bench.risk.washington import midnight
+from bench.risk import later_violence
+from bench.risk.answers import DAY, NIGHT, Answer, Walks, ask, walks_of
+from bench.risk.cities import City
+from bench.risk.street_map import StreetMap
 from bench.risk.yardstick import Yardstick
 
 SHORTEST = "the shortest walk"
-PAIRS = Path(__file__).with_name("pairs.csv")
-# The centre of Porto, and the whole map of Baltimore.
-BOXES = {PORTO: (-8.69, 41.14, -8.56, 41.185), BALTIMORE: (-77, 39.1, -76, 39.5)}
-# The goals for length and for isolated metres, as ratios to the shortest walk.
-SHAPE_GOALS = {WASHINGTON: (1.15, 0.5), PORTO: (1.04, 0.4), BALTIMORE: (1.15, 0.5)}
-DRAWN_PAIRS = 300
-APART_M = (800, 3000)
-REACH_M = 50
-DETOURS = 3
 RESAMPLES = 5000
 
-_LATER_VIOLENCE = """
-    select st_asbinary(st_transform(h.geom, 32618))
-    from held_back as h inner join core.crime_categories as k using (category)
-    where k.is_street_violence and h.occurred_at >= %s
-"""
-_PLACES = """
-    select st_x(v.geom), st_y(v.geom), v.x_m, v.y_m
-    from core.road_edges as e inner join core.road_vertices as v on v.vertex_id = e.source
-    where e.component = 1 and e.name is not null and e.estate is null
-        and core.way_class(e.highway) in ('residential', 'street')
-        and v.geom && st_makeenvelope(%s, %s, %s, %s, 4326)
-    order by e.edge_id
-"""
 
-
-class Walks(NamedTuple):
-    """The shortest and the safest walk, which come first and last in a `safe_routes` response.
-
-    Coordinates are in metres, in the city's UTM zone.
-    """
-
-    shortest: shapely.LineString
-    safest: shapely.LineString
-
-
-def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
-    """Measure walks in Washington with the crimes up to 2016, and in two cities without crimes."""
-    results = []
-    for city in (WASHINGTON, PORTO, BALTIMORE):
-        answers.load(connection, conninfo, city)
-        pairs = random_pairs(connection, BOXES[city]) if city in BOXES else washington_pairs()
-        found = answers.ask(connection, city, pairs)
-        walks = walks_of(found[NIGHT], city)
-        if city == WASHINGTON:
-            results += crime_passed(connection, walks)
-        results += shape_of(walks, Yardstick(connection, city.name, map_of(city.name)), city)
-        results += [*ways_taken(walks, city), warnings_by_day(found[DAY], city)]
-    return results
-
-
-def washington_pairs() -> list[Pair]:
-    """Return 300 pairs of places on named streets, 0.8 to 3 km apart."""
-    with PAIRS.open() as file:
-        return [tuple(map(float, row[1:])) for row in islice(csv.reader(file), 1, None)]
-
-
-def random_pairs(connection: psycopg.Connection, box: Sequence[float]) -> list[Pair]:
-    """Draw pairs of corners of named streets that are 0.8 to 3 km apart."""
-    places = np.array(connection.execute(_PLACES, box).fetchall())
-    random, pairs = np.random.default_rng(1), []
-    while len(pairs) < DRAWN_PAIRS:
-        one, other = random.choice(places, 2)
-        if APART_M[0] <= np.hypot(*(one[2:] - other[2:])) <= APART_M[1]:
-            pairs.append((*one[:2].tolist(), *other[:2].tolist()))
-    return pairs
-
-
-def walks_of(found: Sequence[Answer], city: City) -> list[Walks]:
-    """Return the first and the last walk of each answer."""
-
-    def lines(index: int) -> Sequence[shapely.LineString]:
-        shapes = [shapely.geometry.shape(each["features"][index]["geometry"]) for each in found]
-        return projected(shapes, city.srid)
-
-    return list(map(Walks, lines(0), lines(-1)))
-
-
-def crime_passed(connection: psycopg.Connection, walks: Sequence[Walks]) -> list[Result]:
-    """Count the violent street crimes of 2017 near each safest walk.
-
-    The count is compared with that of the shortest walk, and of random detours of equal length.
-    """
-    rows = connection.execute(_LATER_VIOLENCE, [midnight(2017, 1)]).fetchall()
-    crimes = shapely.STRtree(shapely.from_wkb([wkb for (wkb,) in rows]))
-    network, random = Network(connection), np.random.default_rng(2)
-
-    def passed(line: shapely.Geometry) -> int:
-        return len(crimes.query(line, "dwithin", distance=REACH_M))
-
-    with_detours = []
-    for walk in walks:
-        if detours := [
-            passed(each) for each in islice(network.detours(walk.safest, random), DETOURS)
-        ]:
-            with_detours.append((float(np.mean(detours)), passed(walk.safest)))
-    measure = f"later street violence within {REACH_M} m of the safest walk"
-    return [
-        *compared(measure, "crimes/walk", SHORTEST, _both(walks, passed), 0.66),
-        *compared(measure, "crimes/walk", "random detours of equal length", with_detours, 1),
-    ]
+def run(server: BenchServer, city: City, is_trial: bool) -> list[Result]:
+    """Import a city into an empty database, and measure its walks."""
+    city.load(server, city.period(is_trial))
+    with server.connect() as connection:
+        found = ask(connection, city, NIGHT)
+        walks, results = walks_of(found, city), []
+        if city.crimes:
+            results += later_violence.run(connection, city, walks, is_trial)
+            results += later_violence.trades(found, city)
+        return [
+            *results,
+            *shape_of(walks, Yardstick(connection, city.name, map_of(city.name)), city),
+            *ways_taken(walks, city),
+            warnings_by_day(ask(connection, city, DAY), city),
+        ]
 
 
 def shape_of(walks: Sequence[Walks], yardstick: Yardstick, city: City) -> list[Result]:
     """Compare the safest walks with the shortest walks, by length and by isolated metres."""
-    longest, most_isolated = SHAPE_GOALS[city]
+    longest, most_isolated = city.length_goal, city.isolation_goal
     isolated, walk = _both(walks, yardstick.isolated_m), _last_walk(city)
     before, after = 100 * (np.array(isolated) > 500).mean(axis=0)
     return [
@@ -164,7 +76,7 @@ def ways_taken(walks: Sequence[Walks], city: City) -> list[Result]:
 def warnings_by_day(found: Sequence[Answer], city: City) -> Result:
     """Return the share of answers whose notice says that any of their walks is isolated."""
     share = 100 * np.mean(["is isolated" in (answer["notice"] or "") for answer in found])
-    measure = f"answers at 13:00 with a warning of isolation in {city.name}"
+    measure = f"answers at 13:00 with a warning of isolation in {city.title}"
     return Result(measure, share, "%", goal="<= 10", rounds=len(found))
 
 
@@ -191,7 +103,7 @@ def compared(
 
 
 def _last_walk(city: City) -> str:
-    return f"the {'safest' if city == WASHINGTON else 'cautious'} walk in {city.name}"
+    return f"the {'safest' if city.crimes else 'cautious'} walk in {city.title}"
 
 
 def _both(

@@ -6,6 +6,7 @@ from pathlib import Path
 from bench.harness.postgres import bench_server
 from bench.report import Result, update_result, write_result
 from bench.risk import cost, hold_out, night_walks
+from bench.risk.cities import CITIES
 
 
 def main() -> None:
@@ -15,14 +16,22 @@ def main() -> None:
         action="store_true",
         help="measure only what does not need an idle machine, and keep the recorded times",
     )
-    untimed = parser.parse_args().untimed
+    parser.add_argument(
+        "--trial",
+        action="store_true",
+        help="score the walks on the period before the last, to choose a model; record nothing",
+    )
+    options = parser.parse_args()
     results: list[Result] = []
-    for part in (hold_out, night_walks) if untimed else (hold_out, night_walks, cost):
+    for city in CITIES:
+        with bench_server() as server:
+            results += night_walks.run(server, city, options.trial)
+    for part in () if options.trial else (hold_out,) if options.untimed else (hold_out, cost):
         with bench_server() as server, server.connect() as connection:
             connection.execute("set timezone = 'UTC'")
             results += part.run(connection, server.owner)
-    record = update_result if untimed else write_result
-    record(Path(__file__).parent, "Risk", results)
+    record = update_result if options.untimed else write_result
+    record(Path(__file__).parent, "Risk", results, options.trial)
 
 
 if __name__ == "__main__":
