@@ -25,6 +25,16 @@ def refresh(connection: psycopg.Connection) -> None:
         connection.execute("select core.refresh_city_cells()")
 
 
+def proof(conninfo: str, city: str) -> str | None:
+    """Return in plain words how well a city's risk predicted its newest crimes, if it has any."""
+    query = """
+        select r.summary from core.risk_test_results as r
+        inner join core.cities as c using (city_id) where c.name = %s
+    """
+    with psycopg.connect(conninfo) as connection:
+        return next((summary for (summary,) in connection.execute(query, [city])), None)
+
+
 def refresh_risk() -> None:
     """Bring the risk scores of streets up to date.
 

@@ -47,7 +47,14 @@ class RiskModel:
     crime.
     """
 
-    def __init__(self, edges: Sequence[Edge], crimes: Sequence[Crime], time_zone: str) -> None:
+    def __init__(
+        self,
+        edges: Sequence[Edge],
+        crimes: Sequence[Crime],
+        time_zone: str,
+        kernel_m: float | None = None,
+    ) -> None:
+        self.kernel_m = kernel_m
         self.edges, self.crimes = edges, crimes
         newest = max(crime.at for crime in crimes)
         zone = ZoneInfo(time_zone)
@@ -107,15 +114,23 @@ class RiskModel:
         return np.column_stack([np.interp(fractions, at, edge.line[:, i]) for i in (0, 1)])
 
     def _densities(self, weights: Floats) -> Floats:
-        cells = np.floor([[c.x / CELL_M, c.y / CELL_M] for c in self.crimes])
-        steps = np.stack(np.meshgrid(range(-3, 4), range(-3, 4)), -1).reshape(-1, 2) * CELL_M
-        mass = np.sum(np.clip(1 - (steps**2).sum(1) / BANDWIDTH_M**2, 0, None) ** 2)
+        if self.kernel_m is None:
+            return self._spread(weights, BANDWIDTH_M, CELL_M)
+        near = self._spread(weights, self.kernel_m, {90: 25, 175: 50, 300: 100}[self.kernel_m])
+        return 0.6 * near + 0.4 * self._spread(weights, 300, 100)
+
+    def _spread(self, weights: Floats, width_m: float, bin_m: float) -> Floats:
+        def height(offsets: Floats) -> Floats:
+            return np.clip(1 - (offsets**2).sum(-1) / width_m**2, 0, None) ** 2
+
+        places = (np.array([[c.x, c.y] for c in self.crimes]) // bin_m + 0.5) * bin_m
+        centres = (np.mgrid[-9:9, -9:9].reshape(2, -1).T + 0.5) * CELL_M
+        mass = height(centres[:, None] - places % CELL_M).sum(0)
         densities = []
         for edge in self.edges:
             count = max(1, int(np.ceil(edge.length_m / SAMPLE_M)))
             samples = np.floor(self._along(edge, (np.arange(count) + 0.5) / count) / CELL_M)
-            apart = ((samples[:, None] - cells) ** 2).sum(-1) * CELL_M**2
-            kernel = np.clip(1 - apart / BANDWIDTH_M**2, 0, None) ** 2 / mass
+            kernel = height((samples[:, None] + 0.5) * CELL_M - places) / mass
             densities.append((kernel @ weights).mean())
         return np.array(densities)
 

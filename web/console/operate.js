@@ -65,6 +65,13 @@ function showAlerts(alerts) {
   draw("alerts", rows, rows.length ? table(["State", "Cause", "Raised", "Alert"], rows, "Open alerts") : []);
 }
 
+function showRiskTests(cities) {
+  const tested = cities.filter(({ risk_test }) => risk_test);
+  const title = make("div", { class: "title-row" }, make("h2", {}, "Risk maps"), toManual("explanations/risk-model", "How they are tested"));
+  const lines = tested.map(({ display_name, risk_test }) => make("p", {}, make("strong", {}, `${display_name}: `), risk_test));
+  draw("risk", tested, tested.length ? [title, ...lines] : []);
+}
+
 async function concerns(askedCities) {
   const [found, cities, redis] = await Promise.all([asOperator("operator_concerns"), askedCities, redisNodes()]);
   const tiles = activityTiles(found.activity, cities);
@@ -79,6 +86,7 @@ async function concerns(askedCities) {
   draw("postgres", found.primary, postgresPicture(found.primary));
   draw("redis", redis, redis ? redisPicture(redis) : make("h3", {}, "The state of Redis is unknown."));
   showSelfTest(found.self_test);
+  showRiskTests(cities);
   showAlerts(found.open_alerts);
 }
 

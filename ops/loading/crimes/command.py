@@ -11,7 +11,7 @@ from typer import Argument, Option, echo
 
 from common.settings import settings
 from ops.database.partitions.regions import fill_after_import
-from ops.database.risk import refresh_risk
+from ops.database.risk import proof, refresh_risk
 from ops.loading.crimes import sources as crime_sources
 from ops.loading.crimes.formats import FileError, FormatName, wanted
 from ops.loading.crimes.layers import Source
@@ -138,6 +138,8 @@ def import_files(files: Sequence[Path], request: Request) -> Summary:
     if not dry_run:
         fill_after_import()
     print_import(f"{city}{' (dry run: rolled back)' if dry_run else ''}", summary)
+    if not dry_run and (result := proof(settings().owner_conninfo, city)):
+        echo(result)
     if failures:
         raise FileError(
             f"{len(failures)} of {len(found)} files could not be loaded: {', '.join(failures)}"

@@ -78,6 +78,11 @@ def test_daily_refreshes_stay_within_the_tolerance(db, city, days):
         db.execute(ADD, [day, day, 20])
         db.execute(withdraw, {"day": day - 10})
         db.execute(COVER, [day])
+        # Postpone the city's next test, because its rebuild would reset the error.
+        db.execute(
+            "update core.risk_tests"
+            " set street_weight = (core.density_scales(city_id)).street_weight"
+        )
         assert refresh(db)[0] == 0
     daily, counts = figures(db), db.execute(COUNTS).fetchall()
 

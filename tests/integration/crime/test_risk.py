@@ -103,7 +103,8 @@ def in_numpy(
             """
         )
     ]
-    return RiskModel(edges, crimes, ZONE)
+    [[kernel_m]] = db.execute("select kernel_m from core.risk_tests")
+    return RiskModel(edges, crimes, ZONE, kernel_m)
 
 
 def test_risk_matches_the_documented_formula(db: psycopg.Connection, city: int) -> None:
@@ -135,7 +136,7 @@ def test_a_refresh_after_inserts_corrections_and_deletes_matches_a_full_recomput
         db, [("old", datetime(1916, 5, 1, tzinfo=UTC), "day", "small theft", WEST, SOUTH)]
     )
     assert refresh(db)[1] == 401
-    chance = random.Random(7)
+    chance, rebuilds = random.Random(7), []
     for step in range(12):
         commit_crimes(db, some_crimes(40, seed=step + 50, prefix=f"s{step}-"))
         db.execute(
@@ -151,8 +152,10 @@ def test_a_refresh_after_inserts_corrections_and_deletes_matches_a_full_recomput
         )
         db.execute("delete from core.crime_data where source_id like %s", [f"%{step}7%"])
         rebuilt, applied, _ = refresh(db)
-        assert rebuilt == 0
+        rebuilds.append(rebuilt)
         assert applied > 40
+    assert sum(rebuilds) <= 3, "only growth by half repeats the city's test"
+    assert rebuilds[-1] == 0
     added_up, mean = published(db)
     np.testing.assert_allclose(added_up, in_numpy(db).risk(), atol=TOLERANCE)
 

@@ -3,6 +3,10 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
+    if core.risk_verdict(p_city_id) = 'chance' then
+        return 'Past crimes in this city predicted later violence no better than chance, '
+            'so the risk says little about being attacked.';
+    end if;
     -- Return early if every source of the city has enough data on violent crime. That is the usual case, and it then
     -- costs only one lookup.
     if not exists (select from core.source_violence as v where v.city_id = p_city_id and not v.is_usable) then
@@ -20,5 +24,5 @@ end
 $$;
 
 comment on function core.violence_notice(integer, geometry) is
-'Returns a notice that a walk''s risk leaves out violent crime, if the walk (EPSG:4326) is covered by a source with too little data on violent crime. Returns null if there is no such source, or if a source that has such data covers about as much of the walk.';
+'Returns a notice that a walk''s risk leaves out violent crime, if the walk (EPSG:4326) is covered by a source with too little data on violent crime. Returns null if there is no such source, or if a source that has such data covers about as much of the walk. A city whose map failed its test gets a notice of that instead.';
 grant execute on function core.violence_notice(integer, geometry) to saferoute_api, saferoute_tasks;

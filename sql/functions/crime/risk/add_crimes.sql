@@ -9,6 +9,7 @@ declare
     v_scales constant record := core.density_scales(p_city_id);
     v_tolerance constant float8 := core.risk_tolerance()
         * (select r.reference_density from core.city_risk as r where r.city_id = p_city_id);
+    v_kernel_m constant float8 := (select t.kernel_m from core.risk_tests as t where t.city_id = p_city_id);
     v_edge_ids bigint[];
 begin
     -- This function lowers random_page_cost so that this query uses index scans. 100 crimes affect only 3,000 of
@@ -50,14 +51,31 @@ begin
             squared_weight = p.squared_weight + excluded.squared_weight,
             added_weight = p.added_weight + excluded.added_weight
     ),
-    by_cell as (
+    -- A crime whose exact place is hidden gets no bin below 50 m, because the risk around it would reveal that bin.
+    binned as materialized (
         select
-            core.grid_cell(st_x(w.place), st_y(w.place), 50) as cell,
-            w.is_by_people,
-            sum(w.weight) as all_weight,
-            coalesce(sum(w.weight) filter (where w.is_street_violence), 0) as street_weight
-        from weighed as w
-        group by 1, 2
+            b.width_m, b.is_by_people, b.all_weight, b.street_weight, core.grid_cell(b.x, b.y, 50) as cell,
+            b.x - 50 * floor(b.x / 50) as x_m, b.y - 50 * floor(b.y / 50) as y_m,
+            dense_rank() over (order by b.width_m, b.x - 50 * floor(b.x / 50), b.y - 50 * floor(b.y / 50)) as shape
+        from (
+            select
+                l.width_m, w.is_by_people,
+                (floor(st_x(w.place) / s.bin_m) + 0.5) * s.bin_m as x,
+                (floor(st_y(w.place) / s.bin_m) + 0.5) * s.bin_m as y,
+                sum(l.share * w.weight) as all_weight,
+                coalesce(sum(l.share * w.weight) filter (where w.is_street_violence), 0) as street_weight
+            from weighed as w
+            cross join core.kernel_layers(v_kernel_m) as l
+            cross join lateral (select greatest(l.bin_m, case when w.is_coarsened then 50 end)) as s (bin_m)
+            group by 1, 2, 3, 4
+        ) as b
+    ),
+    -- Bins that lie alike in their cells share a kernel. They are joined by one number, because with three conditions
+    -- the planner expects two rows, and sorts millions instead of hashing them.
+    kernels as materialized (
+        select b.shape, k.step, k.share
+        from (select distinct x.shape, x.width_m, x.x_m, x.y_m from binned as x) as b
+        cross join lateral core.kernel(b.width_m, b.x_m, b.y_m) as k
     ),
     -- Defer nothing if 1 % or more of either weight changes, because the scale of the risk may then change too.
     change as (
@@ -78,8 +96,8 @@ begin
             u.is_by_people or not (select c.is_small from change as c)
             or abs(sum(u.all_density)) * v_scales.all_scale + abs(sum(u.street_density)) * v_scales.street_scale > v_tolerance as is_due
         from (
-            select c.cell + k.step, c.is_by_people, c.all_weight * k.share, c.street_weight * k.share, true, null::tid
-            from by_cell as c cross join core.kernel() as k
+            select b.cell + k.step, b.is_by_people, b.all_weight * k.share, b.street_weight * k.share, true, null::tid
+            from binned as b inner join kernels as k on k.shape = b.shape
             union all
             select d.cell, false, d.all_density, d.street_density, false, d.ctid
             from core.deferred_densities as d

@@ -21,9 +21,11 @@ begin
     elsif v_sampled_map is not null or not core.has_sampled_edges(p_city_id) then
         perform core.sample_edges(p_city_id);
     end if;
+    perform core.refresh_coverage(p_city_id);
+    perform core.test_city_risk(p_city_id);
     perform core.add_crimes(p_city_id, null);
 end
 $$;
 
 comment on function core.rebuild_city_risk(integer) is
-'Rebuild a city''s risk sums from its map and all its crimes, except the changes still pending in core.crime_changes.';
+'Test which kernel suits a city, and rebuild its risk sums from its map and all its crimes, except the changes still pending in core.crime_changes.';

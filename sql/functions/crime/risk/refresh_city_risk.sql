@@ -21,7 +21,9 @@ begin
     if not is_rebuilt then
         return;
     end if;
-    is_rebuilt := not (core.is_city_risk_current(p_city_id) and core.is_city_risk_exact(p_city_id));
+    is_rebuilt := not (
+        core.is_city_risk_current(p_city_id) and core.is_city_risk_exact(p_city_id)
+        and core.is_risk_test_current(p_city_id));
     if is_rebuilt and v_has_changes then
         -- Postpone the rebuild until the caller has deleted the pending changes. Rebuilding now would read each new
         -- crime three times: to add it, to subtract it as pending, and to add it again.
@@ -35,14 +37,13 @@ begin
     if v_has_changes then
         v_edge_ids := core.add_crimes(p_city_id, p_change_ids);
         perform core.count_recent_crimes(p_city_id, p_change_ids, r.last_year, 1) from core.city_risk as r where r.city_id = p_city_id;
-        is_exact := core.is_city_risk_exact(p_city_id);
+        is_exact := core.is_city_risk_exact(p_city_id) and core.is_risk_test_current(p_city_id);
     end if;
     if not is_exact then
         return;
     end if;
-    -- Publish the risk of all links if the area covered by crime data has changed. This is always so after a rebuild,
-    -- because a rebuild resets the coverage.
-    if core.refresh_coverage(p_city_id) then
+    -- Publish the risk of all links after a rebuild, or if the area covered by crime data has changed.
+    if is_rebuilt or core.refresh_coverage(p_city_id) then
         v_edge_ids := null;
     elsif not v_has_changes then
         return;

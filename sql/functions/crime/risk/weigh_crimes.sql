@@ -1,6 +1,7 @@
 create or replace function core.weigh_crimes(p_city_id integer, p_change_ids bigint[])
 returns table (
-    place geometry, week_hour integer, is_street_violence boolean, is_by_people boolean, crimes integer, weight float8
+    place geometry, week_hour integer, is_street_violence boolean, is_by_people boolean, crimes integer, weight float8,
+    last_day date, is_coarsened boolean
 )
 language plpgsql stable security invoker
 set search_path = core, public, pg_temp
@@ -21,11 +22,15 @@ begin
         k.is_street_violence,
         w.is_by_people,
         w.sign,
-        w.sign * core.crime_weight(k.severity, w.occurred_at)
+        w.sign * core.crime_weight(k.severity, w.occurred_at),
+        (w.occurred_at at time zone v_city.time_zone
+            + case w.time_precision when 'month' then interval '1 month -1 day' else '0' end)::date,
+        coalesce(l.level <> 'exact', false)
     from core.signed_crimes(v_area, p_change_ids) as w
-    inner join core.crime_categories as k on k.category = w.category;
+    inner join core.crime_categories as k on k.category = w.category
+    left join lateral core.precision_level(w.source, w.category) as l on true;
 end
 $$;
 
 comment on function core.weigh_crimes(integer, bigint[]) is
-'Returns the crimes that affect a city''s streets. Each row has the position in metres of the city''s UTM zone, the core.week_hour (0 if only the day or month is known), the column "crimes" (1 to add the crime or -1 to subtract it), and the weight with the same sign. See core.signed_crimes for p_change_ids.';
+'Returns the crimes that affect a city''s streets. Each row has the position in metres of the city''s UTM zone, the core.week_hour (0 if only the day or month is known), the column "crimes" (1 to add the crime or -1 to subtract it), and the weight with the same sign. last_day is its local date, or the end of its month if only that is known. is_coarsened says whether core.crime_precision hides its exact place. See core.signed_crimes for p_change_ids.';

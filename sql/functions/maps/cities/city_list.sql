@@ -12,6 +12,8 @@ select coalesce(json_agg(json_build_object(
     'time_zone', c.time_zone,
     'data_from', lower(p.period),
     'data_until', upper(p.period),
+    'risk_test', (
+        select r.summary from core.risk_test_results as r where r.city_id = c.city_id and p.period is not null),
     'is_demo', core.has_made_up_crimes(c.city_id)
 ) order by c.imported_at desc, c.city_id desc), '[]')
 from core.cities as c

@@ -220,6 +220,27 @@ comment on column analytics.sources.loaded_at is 'When the source was last loade
 comment on column analytics.sources.geom is 'The area that the source covers, EPSG:4326.';
 comment on column analytics.sources.credit is 'The credit, licence and notice to publish with figures from this source; null for crimes from a file.';
 
+create or replace view analytics.risk_tests as
+select
+    c.name as city,
+    t.verdict,
+    r.summary,
+    lower(t.held_back) as first_day,
+    upper(t.held_back) - 1 as last_day,
+    round(t.top_tenth_share::numeric, 2)::float8 as top_tenth_share,
+    t.kernel_m
+from core.risk_tests as t
+inner join core.risk_test_results as r on t.city_id = r.city_id
+inner join core.cities as c on t.city_id = c.city_id;
+comment on view analytics.risk_tests is 'How well each city''s older crimes predicted its newest street violence, which was held back for this test.';
+comment on column analytics.risk_tests.city is 'The imported city.';
+comment on column analytics.risk_tests.verdict is '"predicts", "chance" if the map did not clearly beat chance, or "too few crimes".';
+comment on column analytics.risk_tests.summary is 'The result in plain words.';
+comment on column analytics.risk_tests.first_day is 'The first day that was held back; null if there are too few crimes.';
+comment on column analytics.risk_tests.last_day is 'The last day that was held back.';
+comment on column analytics.risk_tests.top_tenth_share is 'The share of those days'' violence that happened on the riskiest tenth of street length. Chance gives 0.1.';
+comment on column analytics.risk_tests.kernel_m is 'The width in metres of the kernel that the test chose; null if the default stays.';
+
 create or replace view analytics.data_as_of as
 select
     'this server' as data,
@@ -244,5 +265,5 @@ comment on column analytics.data_as_of.as_of is 'The time up to which the data i
 
 grant select on
 analytics.walks_by_cell, analytics.load_by_hour, analytics.alert_response_times, analytics.crimes_by_class_month,
-analytics.risk_by_street, analytics.risk_by_cell_hour, analytics.sources, analytics.data_as_of
+analytics.risk_by_street, analytics.risk_by_cell_hour, analytics.sources, analytics.risk_tests, analytics.data_as_of
 to analyst;
