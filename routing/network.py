@@ -37,6 +37,8 @@ class Hour:
     all_factors: Floats
     street_factors: Floats
     mean_risk: float
+    is_proven: bool = False
+    """Whether the city's map has passed its test."""
 
 
 NO_CRIME_KNOWN = Hour(np.zeros(0), np.zeros(0), 0.0)
@@ -123,7 +125,7 @@ class Network:
         )
 
     def risk(self, week_hour: int, links: Numbers | slice = _ALL) -> Floats:
-        """Return the risk of each link, by the formula of core.assumed_risk."""
+        """Return the risk of each link, by the formula of core.search_risk."""
         hour = self.hours.get(week_hour, NO_CRIME_KNOWN)
         neighbourhood, all_density = self.neighbourhood[links], self.all_density[links]
         known = (neighbourhood <= len(hour.all_factors)) & ~np.isnan(all_density)
@@ -135,7 +137,9 @@ class Network:
                 + self.street_density[links] * hour.street_factors[place]
             )
             found = np.where(known & ~np.isnan(sums), sums, hour.mean_risk)
-        risk: Floats = np.clip(found, np.where(self.is_known[links], 0, hour.mean_risk), 1)
+        weight, share_of_mean, highest = (1.5, 0.4, 1.5) if hour.is_proven else (1, 0, 1)
+        lowest = hour.mean_risk * np.where(self.is_known[links], share_of_mean, 1)
+        risk: Floats = weight * np.clip(found, lowest, highest)
         return risk
 
     def costs(
@@ -148,8 +152,9 @@ class Network:
     ) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
         crossing = self.crossing_penalty[links]
-        risk = self.risk(week_hour, links) * (1 + 8 * crossing) + crossing
-        risk += self.base_penalty[links] + (self.night_penalty[links] if is_dark else 0)
+        night = self.night_penalty[links] if is_dark else 0
+        risk = self.risk(week_hour, links) * (1 + 8 * crossing + night) + crossing
+        risk += self.base_penalty[links] + night
         units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
         costs: Floats = units * self.length_m[links] * (1 + aversion * risk)
         costs[self.is_threshold[links]] += units * _THRESHOLD_M * (1 + aversion)

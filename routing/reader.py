@@ -70,6 +70,7 @@ def read(
         ).fetchall()
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         [[thresholds]] = connection.execute("select routing.thresholds(%s)", [city_id]).fetchall()
+        [[is_proven]] = connection.execute("select routing.is_risk_proven(%s)", [city_id])
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
         return None
@@ -99,7 +100,7 @@ def read(
         night_penalty=links["night_penalty"] + links["quiet_penalty"],
         is_threshold=np.isin(links["edge_id"], thresholds),
         hours={
-            hour: Hour(np.array(every), np.array(street), mean)
+            hour: Hour(np.array(every), np.array(street), mean, is_proven)
             for hour, every, street, mean in hours
         },
         closures=Closures(

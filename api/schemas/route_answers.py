@@ -37,8 +37,9 @@ _ISOLATION: dict[str, Any] = {
 _TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
 _CAUTION = one_of(
     *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
-    *("unknown", "partly_known"),
+    *("unknown", "partly_known", "unreliable", "more_crime"),
 )
+_ADVANTAGE = one_of("less_crime", "slightly_less_crime", "less_isolation", "less_traffic")
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
 _ANALYSIS: dict[str, Any] = {
     "analysis_id": ID,
@@ -93,7 +94,7 @@ COMPONENTS: dict[str, Schema] = {
                 label=nullable(TEXT),
                 warning=nullable(TEXT),
                 cautions=list_of(_CAUTION),
-                advantages=list_of(one_of("less_crime", "less_isolation", "less_traffic")),
+                advantages=list_of(_ADVANTAGE),
                 aversion=NUMBER,
                 aversions=list_of(NUMBER),
                 best_for=NUMBER,
@@ -291,6 +292,7 @@ COMPONENTS: dict[str, Schema] = {
         centre=list_of(NUMBER),
         time_zone=TEXT,
         **_DATA,
+        risk_test=nullable(TEXT),
         is_demo=FLAG,
     ),
     "Street": record(

@@ -75,7 +75,7 @@ class Rivals:
         return self._like_risk(np.bincount(arc, sums) / np.bincount(arc))
 
     def with_penalties(self, danger: Floats) -> Floats:
-        """Add the penalties for traffic and isolation, as core.link_cost does."""
+        """Add the penalties for traffic and isolation that the product has stored."""
         return danger * (1 + 8 * self._crossing) + self._crossing + self._penalty
 
     def oracle(self, later: Floats) -> Floats:
@@ -84,16 +84,17 @@ class Rivals:
         return self._like_risk(new / np.maximum(self._metres, 0.01))
 
     def walks(self, danger: Floats, length: float) -> Geometries:
-        """Return the walks for the aversion at which they are `length` times the shortest."""
-        low, high = 0.1, 1000
+        """Return the walks for the aversion that comes closest to `length` times the shortest."""
+        low, high, by_error = 0.3, 300, {}
         for _ in range(10):
             aversion = np.sqrt(low * high)
             walks = self._shapes(self._limited_walks(aversion * danger * self._metres))
             excess = shapely.length(walks).sum() / shapely.length(self.shortest).sum() - length
+            by_error[abs(excess)] = walks
             if abs(excess) < SAME_LENGTH:
                 break
             low, high = (low, aversion) if excess > 0 else (aversion, high)
-        return walks
+        return by_error[min(by_error)]
 
     def _limited_walks(self, extra: Floats) -> list[list[int]]:
         """Search each trip with ever less of the `extra` cost, until its detour is allowed."""

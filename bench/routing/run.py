@@ -132,7 +132,8 @@ def is_optimal(connection: psycopg.Connection, engine: Engine, trip: Trip, numbe
     row = connection.execute(
         """
         select sum(abs(u.until - u.since) * core.link_cost(
-            l, core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk), %s, %s
+            l, core.search_risk(l, r.all_factors, r.street_factors, r.mean_risk,
+                core.risk_verdict(l.city_id)), %s, %s
         )), count(*)
         from json_populate_record(null::core.found_walk, %s) as w
         cross join unnest(w.edge_ids, w.from_fractions, w.to_fractions) as u (edge_id, since, until)

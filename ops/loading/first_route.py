@@ -151,15 +151,19 @@ def _table(walks: list[dict[str, Any]]) -> Table:
 
 
 def _comparison(walk: dict[str, Any], other: dict[str, Any]) -> str:
-    """Return a sentence that says what `walk` gains for being longer than `other`."""
+    """Return a sentence that says what `walk` gains and loses by being longer than `other`."""
     gains = [advantage for name, _, _, advantage in _HAZARDS if walk[name] < other[name]]
-    if walk["covered_share"] and walk["exposure"] < other["exposure"]:
-        share = 1 - walk["exposure"] / other["exposure"]
-        gains.insert(0, f"{f'{share:.0%}' if share >= 0.01 else 'slightly'} less exposure to crime")
+    loss = ""
+    if walk["covered_share"] and walk["exposure"] > other["exposure"]:
+        loss = ", but more exposure to crime"
+    elif "less_crime" in walk["advantages"] and "shortest" in other["label"]:
+        gains.insert(0, f"{1 - walk['exposure'] / other['exposure']:.0%} less exposure to crime")
+    elif "safest" in walk["label"] and walk["exposure"] < other["exposure"]:
+        gains.insert(0, "less exposure to crime")
     return (
         f"The {walk['label'].split()[-1]} walk is {walk['length_m'] - other['length_m']:,.0f} m "
         f"longer than the {other['label'].split(',')[0]} one, and has "
-        f"{' and '.join(gains) or 'lower penalties for traffic and isolation'}."
+        f"{' and '.join(gains) or 'no clear advantage'}{loss}."
     )
 
 

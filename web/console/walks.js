@@ -84,8 +84,11 @@ function gains(walk, shortest) {
   const streets = avoidedStreets(walk, shortest);
   if (walk.advantages.includes("less_crime")) {
     found.push(t("less_crime", { n: number(Math.round(100 * (1 - walk.exposure / shortest.exposure))) }));
+  } else if (walk.advantages.includes("slightly_less_crime")) {
+    found.push(t("slightly_less_crime"));
   }
-  if (streets.length) {
+  // Naming the streets would suggest less crime, so only a walk that has less does so.
+  if (found.length && streets.length) {
     found.push(t("avoids_streets", { streets: list(streets) }));
   }
   if (walk.advantages.includes("less_isolation")) {
@@ -116,10 +119,12 @@ function warnings(walk, { needsSteps }) {
     preference("avoidSteps") && (needsSteps || has("steps")) && t("has_steps"),
     has("forbidden_crossing") && t("has_forbidden"),
     has("fast_road") && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
+    has("more_crime") && t("more_crime"),
     has("risky") && t("has_risky", { distance: distance(riskyMetres) }),
     has("isolated") && t("has_isolated", { distance: distance(walk.isolated_m) }),
     has("private") && t("has_private"),
     has("unknown") && t("nothing_known"),
+    has("unreliable") && t("unreliable"),
     has("partly_known") && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter((sentence) => sentence !== false);
 }

@@ -4,7 +4,7 @@
 import { byId, make, say } from "../console/dom.js";
 import { openMap } from "../console/map.js";
 
-/** @typedef {{line: number[][], length_m: number, exposure: number, risk: number | null}} Route */
+/** @typedef {{line: number[][], length_m: number, exposure: number, advantages: string[]}} Route */
 /** @typedef {{link: string, routes: Route[], position: number[], progress: number}} Walk */
 
 /** @type {Awaited<ReturnType<typeof openMap>>} */
@@ -18,7 +18,7 @@ const feature = (part, { line }) => ({ type: "Feature", properties: { part }, ge
 
 /** @param {Route} shortest @param {Route} safest */
 function drawRoutes(shortest, safest) {
-  const less = safest.risk === null ? 0 : Math.round(100 * (1 - safest.exposure / shortest.exposure));
+  const less = safest.advantages.includes("less_crime") ? Math.round(100 * (1 - safest.exposure / shortest.exposure)) : 0;
   byId("routes").replaceChildren(
     make("li", { class: "chosen" }, `Safest: ${kilometres(safest.length_m)}`, less > 0 ? `, ${less}% less crime` : ""),
     make("li", { class: "other" }, `Shortest: ${kilometres(shortest.length_m)}`),

@@ -589,9 +589,11 @@ class Properties(TypedDict):
             "private",
             "unknown",
             "partly_known",
+            "unreliable",
+            "more_crime",
         ]
     ]
-    advantages: list[Literal["less_crime", "less_isolation", "less_traffic"]]
+    advantages: list[Literal["less_crime", "slightly_less_crime", "less_isolation", "less_traffic"]]
     aversion: float
     aversions: list[float]
     best_for: float
@@ -822,6 +824,7 @@ class City(TypedDict):
     time_zone: str
     data_from: str | None
     data_until: str | None
+    risk_test: str | None
     is_demo: bool
 
 

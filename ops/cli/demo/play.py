@@ -75,7 +75,10 @@ class Play:
             "link": outing.link,
             "routes": [
                 {"line": each["geometry"]["coordinates"]}
-                | {name: each["properties"][name] for name in ("length_m", "exposure", "risk")}
+                | {
+                    name: each["properties"][name]
+                    for name in ("length_m", "exposure", "risk", "advantages")
+                }
                 for each in outing.routes
             ],
             "position": outing.position,

@@ -174,6 +174,8 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         detour.update(length_m=1000, covered_share=covered, risk=0.1 if covered else None)
         detour["cautions"] = ["isolated", "partly_known" if covered else "unknown"]
         detour["advantages"] = ["less_isolation", *(["less_crime"] if covered else [])]
+        if covered == 1:
+            detour.update(exposure=600, cautions=["more_crime"], advantages=["less_isolation"])
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
         if not covered:
             answer.update(start_distance_m=60, end_distance_m=200, end_obstacle="closed")
@@ -196,6 +198,10 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     unknown += " Begins 60 m from your start. Ends 200 m from your destination."
     unknown += " The entrance may be closed when you arrive."
     await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
+    covered = 1
+    await page.reload()
+    more = "More reported crime than the shortest. Police data up to Dec 2017."
+    await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", more])
 
 
 @pytest.mark.webgl

@@ -104,7 +104,8 @@ def test_the_engine_computes_the_same_link_costs_as_the_database(city: psycopg.C
         rows = city.execute(
             """
             select core.link_cost(
-                l, core.assumed_risk(l, f.all_factors, f.street_factors, f.mean_risk), 3, %s)
+                l, core.search_risk(l, f.all_factors, f.street_factors, f.mean_risk,
+                    core.risk_verdict(l.city_id)), 3, %s)
             from core.road_links as l inner join core.risk_factors as f using (city_id)
             where f.week_hour = %s order by l.edge_id
             """,
@@ -156,7 +157,8 @@ def test_the_engine_finds_the_cheapest_walk(city: psycopg.Connection, aversion: 
         query = """
             select cost, (
                 select sum(abs(u.until - u.since) * core.link_cost(
-                    l, core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk),
+                    l, core.search_risk(l, r.all_factors, r.street_factors, r.mean_risk,
+                        core.risk_verdict(l.city_id)),
                     %(aversion)s, t.is_dark))
                 from json_populate_record(null::core.found_walk, %(walk)s) as w
                 cross join unnest(w.edge_ids, w.from_fractions, w.to_fractions)

@@ -5,7 +5,7 @@ import pytest
 from ops.loading import first_route
 
 
-def test_a_longer_and_more_exposed_walk_names_its_advantage(
+def test_a_longer_and_more_exposed_walk_names_both_sides(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     same = dict.fromkeys(("isolated_m", "fast_road_m", "forbidden_crossings", "duration_s"), 0)
@@ -18,4 +18,5 @@ def test_a_longer_and_more_exposed_walk_names_its_advantage(
     first_route.show("", trip, {"city": "Town", "local_time": "", "features": features})
     printed = " ".join(capsys.readouterr().out.split())
     assert "exposure unmarked crossings balanced 1,957 m 0 896 2" in printed
-    assert "742 m longer than the balanced one, and has fewer unmarked crossings." in printed
+    assert "742 m longer than the balanced one, and has fewer unmarked crossings," in printed
+    assert "crossings, but more exposure to crime." in printed

@@ -4,7 +4,7 @@ as $$
 select (
     p_edge.isolation
     -- Halve the penalty for the milder kinds of isolation. The other kinds keep the full penalty, so that after dark a
-    -- trail in the woods never costs less than the street with the most crime.
+    -- trail in the woods never costs less than a street whose core.search_risk is 1.
     * case
         -- A main road far from houses, such as a parkway, seldom has a sidewalk unless one is mapped.
         when p_edge.isolation_reason = 'far from houses' and p_edge.highway in ('trunk', 'primary', 'secondary')

@@ -1,21 +1,29 @@
 create or replace function core.route_advantages(p_route core.offered_walk, p_shortest core.offered_walk) returns text[]
-language sql immutable parallel safe security invoker
+language plpgsql immutable parallel safe security invoker
 as $$
-select array_remove(array[
-    case
-        when core.is_well_covered(p_route) and core.is_well_covered(p_shortest)
-            and p_route.exposure_m < 0.99 * p_shortest.exposure_m then 'less_crime'
-    end,
-    case when core.is_isolation_notable(p_shortest.isolated_m - p_route.isolated_m) then 'less_isolation' end,
-    case
-        when core.follows_fast_road(p_shortest.fast_m - p_route.fast_m)
-            or cardinality(p_shortest.unmarked_crossings) > coalesce(cardinality(p_route.unmarked_crossings), 0)
-            then 'less_traffic'
-    end
-], null)
+declare
+    -- A walk with more exposure names smaller gains too, because they are the reason for offering it.
+    v_trade_m constant float8 := case when core.has_more_exposure(p_route, p_shortest) then 30 end;
+    v_isolated_m constant float8 := p_shortest.isolated_m - p_route.isolated_m;
+    v_fast_m constant float8 := p_shortest.fast_m - p_route.fast_m;
+begin
+    return array_remove(array[
+        case
+            when not (core.has_reliable_risk(p_route) and core.has_reliable_risk(p_shortest)) then null
+            -- Apps show a percentage for less_crime. Of the walks in Baltimore that gained less than 20 %, a third
+            -- later passed more violence than the shortest.
+            when p_route.exposure_m <= least(0.8 * p_shortest.exposure_m, p_shortest.exposure_m - 10) then 'less_crime'
+            when p_route.exposure_m < 0.95 * p_shortest.exposure_m then 'slightly_less_crime'
+        end,
+        case when core.is_isolation_notable(v_isolated_m) or v_isolated_m >= v_trade_m then 'less_isolation' end,
+        case
+            when core.follows_fast_road(v_fast_m) or v_fast_m >= v_trade_m then 'less_traffic'
+            when core.crossing_danger(p_route) < core.crossing_danger(p_shortest) then 'less_traffic'
+        end
+    ], null);
+end
 $$;
 
 comment on function core.route_advantages(core.offered_walk, core.offered_walk) is
-'Returns in what a walk is better than the shortest one, as keywords for apps to translate. The function sets no '
-'search_path, so that PostgreSQL can inline it.';
+'Returns in what a walk is better than the shortest one, as keywords for apps to translate.';
 grant execute on function core.route_advantages(core.offered_walk, core.offered_walk) to saferoute_api;

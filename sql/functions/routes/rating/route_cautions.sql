@@ -1,4 +1,6 @@
-create or replace function core.route_cautions(p_route core.offered_walk, p_risky_stretches json) returns text[]
+create or replace function core.route_cautions(
+    p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json
+) returns text[]
 language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -16,17 +18,19 @@ begin
         case when v_has_steps then 'steps' end,
         case when core.forbidden_crossings(p_route.unmarked_crossings) > 0 then 'forbidden_crossing' end,
         case when core.follows_fast_road(p_route.fast_m) then 'fast_road' end,
+        case when core.has_more_exposure(p_route, p_shortest) then 'more_crime' end,
         case when v_risky_m >= v_least_m then 'risky' end,
         case when core.is_isolation_notable(p_route.isolated_m) then 'isolated' end,
         case when v_is_private then 'private' end,
         case
             when not core.has_known_risk(p_route) then 'unknown'
             when p_route.length_m - p_route.known_m >= v_least_m then 'partly_known'
-        end
+        end,
+        case when p_route.is_risk_unreliable and core.has_known_risk(p_route) then 'unreliable' end
     ], null);
 end
 $$;
 
-comment on function core.route_cautions(core.offered_walk, json) is
+comment on function core.route_cautions(core.offered_walk, core.offered_walk, json) is
 'Returns what a walker should know before she takes a walk, as keywords for apps to translate.';
-grant execute on function core.route_cautions(core.offered_walk, json) to saferoute_api;
+grant execute on function core.route_cautions(core.offered_walk, core.offered_walk, json) to saferoute_api;

@@ -21,6 +21,7 @@ declare
     v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour, v_is_guided, v_only);
     v_max_detour float8 := p_max_detour;
     v_longest_m float8;
+    v_unearned float8[];
     v_safer json;
     v_notice text;
     v_is_known boolean;
@@ -46,11 +47,16 @@ begin
         v_max_detour := core.detour_to_cross(v_found, v_routes[cardinality(v_routes)], p_max_detour);
         v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
     end if;
-    -- The other walks matter after all if a much safer walk was too long, because it is compared with each of them, or
-    -- if they may be the only ones that crime data covers.
-    if v_only is not null and (not core.has_known_risk(v_routes[1]) or core.safer_walk(v_trip, v_found, v_routes) is not null) then
+    if v_only is not null and core.needs_all_routes(v_trip, v_found, v_routes) then
         v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
     end if;
+    -- A walk that does not earn its label gives way to that of a lower aversion, like a walk that is too long.
+    while p_max_detour is not null loop
+        v_unearned := core.unearned_aversions(v_routes, v_trip.is_dark);
+        exit when v_unearned is null;
+        v_found := array(select w from unnest(v_found) as w where w.aversion <> all(v_unearned));
+        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
+    end loop;
     for v_n in 1..cardinality(v_routes) loop
         v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]);
     end loop;
@@ -59,7 +65,7 @@ begin
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
-        if p_max_detour is not null then
+        if p_max_detour is not null and not v_routes[1].is_risk_unreliable then
             v_safer := core.safer_walk(v_trip, v_found, v_routes);
         end if;
     end if;

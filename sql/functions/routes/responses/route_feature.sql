@@ -13,7 +13,7 @@ begin
         ',"properties":', core.unclosed_json_object(json_build_object(
             'label', core.route_label(p_route),
             'warning', p_warning,
-            'cautions', case when not p_is_brief then core.route_cautions(p_route, p_risky_stretches) end,
+            'cautions', case when not p_is_brief then core.route_cautions(p_route, p_shortest, p_risky_stretches) end,
             'advantages', core.route_advantages(p_route, p_shortest),
             'aversion', p_route.aversions[1],
             'aversions', p_route.aversions,

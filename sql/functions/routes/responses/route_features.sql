@@ -8,6 +8,7 @@ set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     v_aversion constant float8 := core.profile_aversion(p_guidance);
+    v_shortest constant core.offered_walk := case when p_routes[1].aversions[1] = 0 then p_routes[1] end;
     v_chosen integer[];
     v_number integer;
     v_route core.offered_walk;
@@ -48,7 +49,7 @@ begin
     foreach v_number in array v_chosen loop
         v_route := p_routes[v_number];
         v_isolated := core.isolated_stretches(v_route.isolated_legs, v_route.isolated_m, p_trip.is_dark);
-        v_warning := core.walk_warning(v_route, v_isolated.summary);
+        v_warning := core.walk_warning(v_route, v_shortest, v_isolated.summary);
         if p_trip.is_dark and v_number = cardinality(p_routes) and v_isolated.summary is not null then
             v_warning := concat_ws(' ', v_warning, core.longer_detour_notice(p_trip, p_found, v_route));
         end if;
@@ -59,7 +60,7 @@ begin
                 p_guidance || jsonb_build_object('warnings', case when p_trip.is_dark then v_isolated.stretches else '[]' end), v_words);
         end if;
         features := coalesce(features || ',', '') || core.route_feature(
-            v_route, case when p_routes[1].aversions[1] = 0 then p_routes[1] end, coalesce(v_stretches[v_number], '[]'),
+            v_route, v_shortest, coalesce(v_stretches[v_number], '[]'),
             v_isolated.stretches, v_warning, v_guidance, p_is_brief);
     end loop;
 end

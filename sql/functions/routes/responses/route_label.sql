@@ -11,13 +11,12 @@ begin
         case
             when not core.has_known_risk(p_route) then case when 0 < any(p_route.aversions) then 'cautious' end
             when not 12 <= any(p_route.aversions) then null
-            -- A walk cannot be called safest if crime data is missing for much of it.
-            when not core.is_well_covered(p_route) then 'cautious'
+            when not core.has_reliable_risk(p_route) then 'cautious'
             else 'safest'
         end);
 end
 $$;
 
 comment on function core.route_label(core.offered_walk) is
-'Returns the label of a walk, from its risk aversion: "shortest" (0), "balanced" (below 12) or "safest" (12 and more). "cautious" replaces "safest" if crime data covers less than 80 % of the walk. If crime data covers none of it, every aversion above 0 gives "cautious". A walk that is best for several aversions gets several labels.';
+'Returns the label of a walk, from its risk aversion: "shortest" (0), "balanced" (below 12) or "safest" (12 and more). "cautious" replaces "safest" if crime data covers less than 80 % of the walk, or the map failed its test. If crime data covers none of it, every aversion above 0 gives "cautious". A walk that is best for several aversions gets several labels.';
 grant execute on function core.route_label(core.offered_walk) to saferoute_api;

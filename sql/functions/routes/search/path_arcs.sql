@@ -17,8 +17,9 @@ declare
     -- Pass the risk factors as subqueries, because as literals they took 10 ms to parse for 645 neighbourhoods. Pass
     -- the mean risk as a literal, because PostgreSQL does not inline a function that uses a subquery argument twice.
     v_cost constant text := case when p_aversion = 0 then '(l.length_m + core.threshold_cost(l.is_threshold, 0))' else format(
-        'core.link_cost(l, core.assumed_risk(l, (select all_factors from terms), (select street_factors from terms), %L), %L, %L)',
-        (core.risk_terms(p_city_id, p_at)).mean_risk, p_aversion, p_is_dark) end;
+        'core.link_cost(l, core.search_risk(l, (select all_factors from terms), '
+        '(select street_factors from terms), %L, %L), %L, %L)',
+        (core.risk_terms(p_city_id, p_at)).mean_risk, core.risk_verdict(p_city_id), p_aversion, p_is_dark) end;
 begin
     return format(
         $query$

@@ -1,5 +1,5 @@
 -- Tests the keywords by which apps describe a walk.
-select plan(8);
+select plan(11);
 
 create function pg_temp.walk(p_changes jsonb) returns core.offered_walk language sql as $$
 select jsonb_populate_record(
@@ -9,7 +9,7 @@ select jsonb_populate_record(
 )
 $$;
 
-select is(core.route_cautions(pg_temp.walk(t.walk::jsonb), t.risky::json), t.cautions::text[], 'cautions: ' || t.walk)
+select is(core.route_cautions(pg_temp.walk(t.walk::jsonb), null, t.risky::json), t.cautions::text[], 'cautions: ' || t.walk)
 from (
     values
     ('{"fast_m": 49, "isolated_m": 99, "known_m": 991}', '[{"from_m": 0, "to_m": 9}]', '{}'),
@@ -23,8 +23,16 @@ from (
     values
     ('{"exposure_m": 200, "known_m": 799, "isolated_m": 99, "fast_m": 49}', '{}'),
     ('{"exposure_m": 200, "isolated_m": 100, "fast_m": 50}', '{less_crime,less_isolation,less_traffic}'),
-    ('{"unmarked_crossings": [{}]}', '{less_traffic}')
+    ('{"unmarked_crossings": [{"crossing": "unmarked"}]}', '{less_traffic}')
 ) as t (other, gains);
+
+select is(core.earns_label(pg_temp.walk(t.walk::jsonb), pg_temp.walk(t.shortest::jsonb), true), t.is_earned, t.why)
+from (
+    values
+    ('{"exposure_m": 190}', '{"unmarked_crossings": [{"crossing": "unmarked"}]}', true, 'lights are worth a little more exposure'),
+    ('{"exposure_m": 500}', '{"unmarked_crossings": [{"crossing": "unmarked"}]}', false, 'one crossing is not worth five times the exposure'),
+    ('{"exposure_m": 110}', '{"isolated_m": 60}', true, 'a short underpass is worth avoiding')
+) as t (walk, shortest, is_earned, why);
 
 select is(
     array(select core.risk_level(r) from unnest('{null,0,0.2,0.5}'::float8[]) as r), '{unknown,low,some,high}',

@@ -1,0 +1,8 @@
+-- migration: pre
+do $$
+begin
+    if to_regtype('core.offered_walk') is not null then
+        alter type core.offered_walk add attribute is_risk_unreliable boolean, add attribute off_street_m float8;
+    end if;
+end
+$$;
