@@ -85,8 +85,12 @@ class Scenario:
         if person is self.guest:
             tokens = {"access_token": person.token, "refresh_token": "none", "expires_in": 900}
             await self.phone.do("begin", tokens=tokens | {"user_id": person.user_id})
-        else:
-            await self.phone.do("sign_in", **self.phone.login)
+            return
+        # A sign-in is not queued, so she repeats one that the scenario's short timeout has cut off.
+        for _ in range(3):
+            if (answer := await self.phone.attempt("sign_in", **self.phone.login)) != {"error": 0}:
+                break
+        assert "error" not in (answer or {}), answer
 
     async def mend_storage(self) -> None:
         """Let the client store what it has in memory, which no other process could know."""
