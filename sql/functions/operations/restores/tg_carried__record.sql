@@ -34,7 +34,9 @@ begin
     end if;
     if current_setting('saferoute.is_expiring', true) = 'on' then
         -- Expiry is nobody's decision, and must not keep a person's id for longer.
-        update core.decisions as d set action = 'remove', fields = '{}' where tg_op = 'DELETE' and d.table_name = tg_table_name and d.row_key = v_key;
+        -- tg_table_name has the collation "C", with which the primary key could not be searched.
+        update core.decisions as d set action = 'remove', fields = '{}'
+        where tg_op = 'DELETE' and d.table_name = tg_table_name::text collate "default" and d.row_key = v_key;
         return null;
     elsif v_user_id is null and v_row ? 'alert_id' then
         if exists (select from core.alerts as a where a.alert_id = (v_row ->> 'alert_id')::uuid and a.user_id = core.self_test_user()) then
