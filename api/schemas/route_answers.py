@@ -37,7 +37,7 @@ _ISOLATION: dict[str, Any] = {
 _TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
 _CAUTION = one_of(
     *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
-    *("unknown", "partly_known", "unreliable", "more_crime"),
+    *("unknown", "partly_known", "unreliable", "more_crime", "slightly_more_crime"),
 )
 _ADVANTAGE = one_of("less_crime", "slightly_less_crime", "less_isolation", "less_traffic")
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
@@ -191,6 +191,7 @@ COMPONENTS: dict[str, Schema] = {
         city=TEXT,
         local_time=LOCAL,
         is_dark=FLAG,
+        notice=nullable(TEXT),
         minutes=NUMBER,
         listed_minutes=NUMBER,
         start_distance_m=METRES,
@@ -259,6 +260,7 @@ COMPONENTS: dict[str, Schema] = {
         city=TEXT,
         local_time=LOCAL,
         **_DATA,
+        notice=nullable(TEXT),
     ),
     "Crimes": record(
         type={"const": "FeatureCollection"},

@@ -120,6 +120,7 @@ function warnings(walk, { needsSteps }) {
     has("forbidden_crossing") && t("has_forbidden"),
     has("fast_road") && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     has("more_crime") && t("more_crime"),
+    has("slightly_more_crime") && t("slightly_more_crime"),
     has("risky") && t("has_risky", { distance: distance(riskyMetres) }),
     has("isolated") && t("has_isolated", { distance: distance(walk.isolated_m) }),
     has("private") && t("has_private"),
@@ -138,7 +139,9 @@ function warnings(walk, { needsSteps }) {
 export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
   const warned = [...warnings(walk, answer), ...distantEnds(answer)];
-  const [gain, ...details] = walk === shortest ? [] : gains(walk, shortest);
+  const details = walk === shortest ? [] : gains(walk, shortest);
+  // A walk with more crime shows at once everything that it avoids in return.
+  const gain = details.splice(0, walk.exposure > shortest.exposure ? details.length : 1).join(" ");
   const isOnlyWalk =
     answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && !walk.cautions.includes("fast_road");
   if (isOnlyWalk) {

@@ -175,7 +175,8 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         detour["cautions"] = ["isolated", "partly_known" if covered else "unknown"]
         detour["advantages"] = ["less_isolation", *(["less_crime"] if covered else [])]
         if covered == 1:
-            detour.update(exposure=600, cautions=["more_crime"], advantages=["less_isolation"])
+            detour.update(exposure=600, cautions=["more_crime"])
+            detour["advantages"] = ["less_isolation", "less_traffic"]
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
         if not covered:
             answer.update(start_distance_m=60, end_distance_m=200, end_obstacle="closed")
@@ -201,7 +202,8 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     covered = 1
     await page.reload()
     more = "More reported crime than the shortest. Police data up to Dec 2017."
-    await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", more])
+    gains = "Avoids 300 m of isolated ways. Less exposed to traffic."
+    await expect(facts).to_have_text([gains, more])
 
 
 @pytest.mark.webgl

@@ -49,7 +49,7 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     )
     await page.reload()
     await expect(self_test).to_contain_text("Last passed 3 min ago, in 0.25 s.")
-    await expect(page.locator("#risk")).to_contain_text("too few violent crimes")
+    await expect(page.locator("#risk")).to_contain_text("the riskiest tenth of streets had")
     await assert_accessible(page)
     checks = page.get_by_role("list", name="Health checks")
     await checks.get_by_role("link").first.click()

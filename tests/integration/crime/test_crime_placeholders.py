@@ -64,6 +64,8 @@ def test_a_shop_among_placeholders_counts(imported):
 
 REAL = {
     "bars": crimes([1] * 400) + crimes([20] * 12, ["Assault", "Assault", "Robbery"]),
+    "one violent corner": crimes([1] * 400, [*KINDS, "Theft", "Theft"])
+    + crimes([90], ["Assault", "Assault", "Robbery", "Theft"]),
     "a slope of hot spots": crimes([1 + 90 // n for n in range(1, 400)]),
     "shared points": crimes([10, 14, 25, 1] * 30),
     "crimes in a station": crimes([1] * 99, premises="Bar")

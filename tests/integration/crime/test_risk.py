@@ -154,7 +154,7 @@ def test_a_refresh_after_inserts_corrections_and_deletes_matches_a_full_recomput
         rebuilt, applied, _ = refresh(db)
         rebuilds.append(rebuilt)
         assert applied > 40
-    assert sum(rebuilds) <= 3, "only growth by half repeats the city's test"
+    assert sum(rebuilds) <= 4, "only growth by a quarter repeats the city's test"
     assert rebuilds[-1] == 0
     added_up, mean = published(db)
     np.testing.assert_allclose(added_up, in_numpy(db).risk(), atol=TOLERANCE)

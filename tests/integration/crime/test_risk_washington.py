@@ -71,7 +71,7 @@ def test_a_refresh_after_correcting_real_crimes_matches_a_full_recompute(
 ) -> None:
     washington_db.execute("delete from core.crime_data where source_id like '%7#1'")
     washington_db.execute(
-        "update core.crime_data set category = 'assault', time_precision = 'day'"
+        "update core.crime_data set category = 'burglary', time_precision = 'day'"
         " where source_id like '%3#1'"
     )
     applied = washington_db.execute(

@@ -2,10 +2,11 @@ create or replace function core.violence_notice(p_city_id integer, p_line geomet
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_chance constant text := core.chance_notice(p_city_id);
 begin
-    if core.risk_verdict(p_city_id) = 'chance' then
-        return 'Past crimes in this city predicted later violence no better than chance, '
-            'so the risk says little about being attacked.';
+    if v_chance is not null then
+        return v_chance;
     end if;
     -- Return early if every source of the city has enough data on violent crime. That is the usual case, and it then
     -- costs only one lookup.

@@ -21,11 +21,12 @@ kinds as materialized (
     group by c.category
 ),
 mix as materialized (
-    select b.lon, b.lat, b.crimes as point_crimes, c.category, k.offence_class, count(*) as crimes
+    select b.lon, b.lat, b.crimes as point_crimes, c.category, k.offence_class, k.is_street_violence,
+        count(*) as crimes
     from busy as b
     inner join core.crime_candidates as c on st_x(c.geom) = b.lon and st_y(c.geom) = b.lat and c.action = 'loaded'
     inner join core.crime_categories as k on k.category = c.category
-    group by b.lon, b.lat, b.crimes, c.category, k.offence_class
+    group by b.lon, b.lat, b.crimes, c.category, k.offence_class, k.is_street_violence
 ),
 -- Find violent crimes that were published at a false location to protect the victims: some police forces place a whole
 -- category at their police stations. A point is suspect if the category is at least three times as common there as in
@@ -41,12 +42,15 @@ masked as (
 ),
 -- Find points with far more crimes than the tenth busiest point, because a geocoder puts every address that it cannot
 -- find on one point. If 80 % or more of a point's crimes are property crimes, assume that it is a shop and not a
--- placeholder.
+-- placeholder. A point that is far more violent than the file is a real hot spot too.
 towering as (
     select
         m.lon, m.lat, m.point_crimes as crimes,
         m.point_crimes >= greatest(50, t.file_crimes / 50, 10 * t.tenth)
             and count(*) >= 3
+            and sum(m.crimes * m.is_street_violence::integer) / m.point_crimes < 0.25 + (
+                select sum(k.crimes * c.is_street_violence::integer / k.file_crimes)
+                from kinds as k inner join core.crime_categories as c on c.category = k.category)
             and coalesce(sum(m.crimes) filter (where m.offence_class = 'property'), 0) < 0.8 * m.point_crimes as is_placeholder
     from mix as m
     cross join (

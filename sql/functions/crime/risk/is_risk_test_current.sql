@@ -11,7 +11,7 @@ select exists(
         where h.city_id = p_city_id and h.is_street_violence
     ) as s
     where t.city_id = p_city_id and (
-        s.weight between t.street_weight / 1.5 and t.street_weight * 1.5
+        s.weight between t.street_weight / 1.25 and t.street_weight * 1.25
         or (t.verdict = 'too few crimes' and s.crimes < 100)
     )
 )
@@ -19,4 +19,4 @@ $$;
 
 comment on function core.is_risk_test_current(integer) is
 'Returns whether a city''s test still describes its crimes. It does until the weight of street violence has changed '
-'by half, which a large import does at once, and a steady feed within 14 months.';
+'by a quarter, which a large import does at once, and a steady feed within 8 months.';

@@ -6,14 +6,13 @@ declare
     v_trade_m constant float8 := case when core.has_more_exposure(p_route, p_shortest) then 30 end;
     v_isolated_m constant float8 := p_shortest.isolated_m - p_route.isolated_m;
     v_fast_m constant float8 := p_shortest.fast_m - p_route.fast_m;
+    v_gap constant text := core.exposure_gap(p_route.exposure_m, p_shortest.exposure_m);
 begin
     return array_remove(array[
         case
             when not (core.has_reliable_risk(p_route) and core.has_reliable_risk(p_shortest)) then null
-            -- Apps show a percentage for less_crime. Of the walks in Baltimore that gained less than 20 %, a third
-            -- later passed more violence than the shortest.
-            when p_route.exposure_m <= least(0.8 * p_shortest.exposure_m, p_shortest.exposure_m - 10) then 'less_crime'
-            when p_route.exposure_m < 0.95 * p_shortest.exposure_m then 'slightly_less_crime'
+            when v_gap = 'clear' then 'less_crime'
+            when v_gap = 'small' then 'slightly_less_crime'
         end,
         case when core.is_isolation_notable(v_isolated_m) or v_isolated_m >= v_trade_m then 'less_isolation' end,
         case

@@ -18,8 +18,12 @@ begin
         case when v_has_steps then 'steps' end,
         case when core.forbidden_crossings(p_route.unmarked_crossings) > 0 then 'forbidden_crossing' end,
         case when core.follows_fast_road(p_route.fast_m) then 'fast_road' end,
-        case when core.has_more_exposure(p_route, p_shortest) then 'more_crime' end,
-        case when v_risky_m >= v_least_m then 'risky' end,
+        case
+            when core.has_more_exposure(p_route, p_shortest) is not true then null
+            when core.exposure_gap(p_shortest.exposure_m, p_route.exposure_m) = 'negligible' then 'slightly_more_crime'
+            else 'more_crime'
+        end,
+        case when v_risky_m >= v_least_m and p_route.is_risk_unreliable is not true then 'risky' end,
         case when core.is_isolation_notable(p_route.isolated_m) then 'isolated' end,
         case when v_is_private then 'private' end,
         case

@@ -4,9 +4,16 @@ as $$
 declare
     v_gains constant text[] := core.route_advantages(p_route, p_shortest);
     v_fast_m constant float8 := 10 * round((p_shortest.fast_m - p_route.fast_m) / 10);
+    v_gap constant text := core.exposure_gap(p_shortest.exposure_m, p_route.exposure_m);
 begin
     return concat(
-        'passes more reported crime than the shortest',
+        'passes ',
+        case
+            when v_gap = 'negligible' then 'slightly '
+            when v_gap = 'clear' and core.has_reliable_risk(p_route) and p_shortest.exposure_m >= 10
+                then round(100 * (p_route.exposure_m / p_shortest.exposure_m - 1)) || ' % '
+        end,
+        'more reported crime than the shortest',
         ' in order to avoid ' || nullif(concat_ws(' and ',
             case when 'less_isolation' = any(v_gains)
                 then 10 * round((p_shortest.isolated_m - p_route.isolated_m) / 10) || ' m of isolated ways' end,

@@ -4,8 +4,8 @@ select
     case t.verdict
         when 'too few crimes' then 'There are too few violent crimes on different days to test the risk map.'
         else format(
-            'In a test on held-back crimes, the riskiest tenth of streets had %s %% of the next %s days'' violence.%s',
-            round(100 * t.top_tenth_share), upper(t.held_back) - lower(t.held_back),
+            'By the crimes before %s, the riskiest tenth of streets had %s %% of the next %s days'' violence.%s',
+            to_char(lower(t.held_back), 'YYYY-MM-DD'), round(100 * t.top_tenth_share), upper(t.held_back) - lower(t.held_back),
             case t.verdict
                 when 'chance' then ' The map did not clearly beat chance, so walks claim no advantage in crime.'
             end

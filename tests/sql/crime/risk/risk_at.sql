@@ -59,7 +59,7 @@ select tests.call_anonymously();
 
 select is(
     api.risk_at(-77.045, 38.8501, '2017-06-01T02:00:00Z')::jsonb,
-    '{"risk": 0.5, "is_known": true, "city_mean_risk": null, "street": "Known Street", "distance_m": 11.1, "city": "Test",
+    '{"risk": 0.5, "is_known": true, "notice": null, "city_mean_risk": null, "street": "Known Street", "distance_m": 11.1, "city": "Test",
       "local_time": "2017-05-31T22:00", "data_from": null, "data_until": null}',
     'risk_at returns the risk of the nearest street'
 );

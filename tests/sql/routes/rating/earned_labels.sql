@@ -1,5 +1,5 @@
 -- The safest walk has more exposure than the shortest only for a reason that it names.
-select plan(11);
+select plan(12);
 
 select tests.add_town();
 select tests.add_street(1, 'Short Cut', 0, 0, 600, 0, 0.1);
@@ -20,7 +20,7 @@ $$;
 select pg_temp.make('Short Cut', 0.1, 1);
 select alike(
     pg_temp.safest('warning'),
-    '% safest walk passes more reported crime than the shortest in order to avoid 600 m of isolated ways.',
+    '% safest walk passes 216 \% more reported crime than the shortest in order to avoid 600 m of isolated ways.',
     'the warning names both sides of a trade'
 );
 select is(pg_temp.safest('cautions') || pg_temp.safest('advantages'), '["more_crime"]["less_isolation"]', 'apps get both');
@@ -47,6 +47,7 @@ select is(
     'balanced, cautious[]["unreliable"]', 'a map that failed its test claims no advantage'
 );
 select alike(tests.routes(0, 0, 600, 0) ->> 'notice', '%no better than chance%', 'the answer says why');
+select alike(core.risk_at(tests.town_point(0, 0), now()) ->> 'notice', '%than chance%', 'so does the risk of a place');
 
 update core.risk_tests set verdict = 'predicts', kernel_m = 90;
 select pg_temp.make('Short Cut', 3, 0);
