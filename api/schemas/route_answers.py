@@ -37,7 +37,7 @@ _ISOLATION: dict[str, Any] = {
 _TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
 _CAUTION = one_of(
     *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
-    *("unknown", "partly_known", "unreliable", "more_crime", "slightly_more_crime"),
+    *("unknown", "partly_known", "unreliable", "untested", "more_crime", "slightly_more_crime"),
 )
 _ADVANTAGE = one_of("less_crime", "slightly_less_crime", "less_isolation", "less_traffic")
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))

@@ -126,6 +126,7 @@ function warnings(walk, { needsSteps }) {
     has("private") && t("has_private"),
     has("unknown") && t("nothing_known"),
     has("unreliable") && t("unreliable"),
+    has("untested") && t("untested"),
     has("partly_known") && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter((sentence) => sentence !== false);
 }

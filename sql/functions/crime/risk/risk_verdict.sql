@@ -3,10 +3,10 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return coalesce((select t.verdict from core.risk_tests as t where t.city_id = p_city_id), 'too few crimes');
+    return (select t.verdict from core.risk_tests as t where t.city_id = p_city_id);
 end
 $$;
 
 comment on function core.risk_verdict(integer) is
-'Returns the verdict of core.risk_tests on a city''s map. A city without a test counts as having too few crimes.';
+'Returns the verdict of core.risk_tests on a city''s map, or null before its first test.';
 grant execute on function core.risk_verdict(integer) to saferoute_api, saferoute_tasks;

@@ -1,7 +1,7 @@
 create or replace function core.has_reliable_risk(p_route core.offered_walk) returns boolean
 language sql immutable parallel safe security invoker
 as $$
-select p_route.known_m >= 0.8 * p_route.length_m and p_route.is_risk_unreliable is not true
+select p_route.known_m >= 0.8 * p_route.length_m and p_route.risk_verdict is distinct from 'chance'
 $$;
 
 comment on function core.has_reliable_risk(core.offered_walk) is

@@ -23,14 +23,18 @@ begin
             when core.exposure_gap(p_shortest.exposure_m, p_route.exposure_m) = 'negligible' then 'slightly_more_crime'
             else 'more_crime'
         end,
-        case when v_risky_m >= v_least_m and p_route.is_risk_unreliable is not true then 'risky' end,
+        case when v_risky_m >= v_least_m and p_route.risk_verdict is distinct from 'chance' then 'risky' end,
         case when core.is_isolation_notable(p_route.isolated_m) then 'isolated' end,
         case when v_is_private then 'private' end,
         case
             when not core.has_known_risk(p_route) then 'unknown'
             when p_route.length_m - p_route.known_m >= v_least_m then 'partly_known'
         end,
-        case when p_route.is_risk_unreliable and core.has_known_risk(p_route) then 'unreliable' end
+        case
+            when not core.has_known_risk(p_route) then null
+            when p_route.risk_verdict = 'chance' then 'unreliable'
+            when p_route.risk_verdict = 'too few crimes' then 'untested'
+        end
     ], null);
 end
 $$;

@@ -65,7 +65,7 @@ begin
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
-        if p_max_detour is not null and not v_routes[1].is_risk_unreliable then
+        if p_max_detour is not null and v_routes[1].risk_verdict is distinct from 'chance' then
             v_safer := core.safer_walk(v_trip, v_found, v_routes);
         end if;
     end if;

@@ -14,7 +14,7 @@ declare
     -- Hold the risk factors in variables, because a join would copy the factors of all neighbourhoods for each leg.
     v_here constant record := core.risk_terms(v_city_id, p_trip.depart_at);
     v_there record := v_here;
-    v_is_unreliable constant boolean := core.risk_verdict(v_city_id) = 'chance';
+    v_verdict constant text := core.risk_verdict(v_city_id);
     v_routes core.offered_walk[];
     v_crossing core.road_crossing;
 begin
@@ -122,7 +122,7 @@ begin
                     b.edge_id, b.length_m, b.isolation, b.vertex_id, case when b.is_known then b.risk end, b.is_fast, b.name, b.kind, b.geom,
                     b.privacy
                 )::core.walk_piece) filter (where p_is_guided and b.length_m > 0),
-                v_is_unreliable,
+                v_verdict,
                 coalesce(sum(b.length_m * b.isolation) filter (
                     where b.isolation_reason in ('woods', 'park', 'cemetery', 'tunnel', 'away from streets')), 0)
             )::core.offered_walk as route

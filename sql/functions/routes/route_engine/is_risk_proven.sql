@@ -2,7 +2,7 @@ create or replace function routing.is_risk_proven(p_city_id integer) returns boo
 language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.risk_verdict(p_city_id) = 'predicts'
+select core.risk_verdict(p_city_id) is not distinct from 'predicts'
 $$;
 
 comment on function routing.is_risk_proven(integer) is

@@ -74,7 +74,7 @@ begin
             unmarked_crossings core.road_crossing[],
             crossings core.road_crossing[],
             pieces core.walk_piece[],
-            is_risk_unreliable boolean,
+            risk_verdict text,
             off_street_m float8
         );
     end if;
@@ -117,6 +117,6 @@ comment on column core.offered_walk.isolated_legs is 'The isolated legs in walki
 comment on column core.offered_walk.fast_m is 'Metres of the walk along fast roads; null if the traffic of the map has not been judged.';
 comment on column core.offered_walk.unmarked_crossings is 'The crossings of main roads that have no lights or markings, or are forbidden; null or empty if there are none.';
 comment on column core.offered_walk.crossings is 'All crossings of main roads, marked or not. It may be null if no guidance was requested.';
-comment on column core.offered_walk.is_risk_unreliable is 'Whether the city''s map did not clearly beat chance in its test.';
+comment on column core.offered_walk.risk_verdict is 'The core.risk_verdict on the city''s map.';
 comment on column core.offered_walk.off_street_m is 'The isolated metres in woods, parks, cemeteries and tunnels, and on paths away from streets.';
 comment on column core.offered_walk.pieces is 'The pieces that have a length, in walking order; null if there is none, or if no guidance was requested.';
