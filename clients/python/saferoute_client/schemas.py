@@ -590,7 +590,9 @@ class Properties(TypedDict):
             "unknown",
             "partly_known",
             "unreliable",
+            "untested",
             "more_crime",
+            "slightly_more_crime",
         ]
     ]
     advantages: list[Literal["less_crime", "slightly_less_crime", "less_isolation", "less_traffic"]]
@@ -727,6 +729,7 @@ class Reach(TypedDict):
     city: str
     local_time: str
     is_dark: bool
+    notice: str | None
     minutes: float
     listed_minutes: float
     start_distance_m: float
@@ -779,6 +782,7 @@ class Risk(TypedDict):
     local_time: str
     data_from: str | None
     data_until: str | None
+    notice: str | None
 
 
 class Geometry7(TypedDict):
