@@ -18,7 +18,7 @@ select pg_stat_get_xact_blocks_fetched('core.decisions'::regclass)
     + pg_stat_get_xact_blocks_fetched('core.decisions_pkey'::regclass)
 $$;
 create temporary table earlier as select pg_temp.buffers() as buffers;
-set local saferoute.is_expiring = 'on';
+select set_config('saferoute.is_expiring', 'on', true);
 delete from notices;
 
 select cmp_ok(pg_temp.buffers() - buffers, '<', 40::bigint, 'one row reads only a few pages') from earlier;
