@@ -36,11 +36,11 @@ begin
     perform core.follow_last_year(p_city_id);
     if v_has_changes then
         v_edge_ids := core.add_crimes(p_city_id, p_change_ids);
-        perform core.count_recent_crimes(p_city_id, p_change_ids, r.last_year, 1) from core.city_risk as r where r.city_id = p_city_id;
         is_exact := core.is_city_risk_exact(p_city_id) and core.is_risk_test_current(p_city_id);
-    end if;
-    if not is_exact then
-        return;
+        if not is_exact then
+            return;
+        end if;
+        perform core.count_recent_crimes(p_city_id, p_change_ids, r.last_year, 1) from core.city_risk as r where r.city_id = p_city_id;
     end if;
     -- Publish the risk of all links after a rebuild, or if the area covered by crime data has changed.
     if is_rebuilt or core.refresh_coverage(p_city_id) then
