@@ -21,6 +21,7 @@ PERSON = bearer(sub=WALKER)
 SCHEMAS = "#/components/schemas/"
 WITHOUT_VALUE = {
     *("Departures.notice", "Routes.notice", "HelpNearby.notice", "Watch.notice"),
+    *("Reach.notice", "Risk.notice"),
     *("Safety.notice", "Safety.isolated_stretches", "Partitions.problems"),
     *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
     *("Routes.start_obstacle", "Routes.end_obstacle"),

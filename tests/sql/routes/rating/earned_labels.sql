@@ -1,5 +1,5 @@
 -- The safest walk has more exposure than the shortest only for a reason that it names.
-select plan(13);
+select plan(14);
 
 select tests.add_town();
 select tests.add_street(1, 'Short Cut', 0, 0, 600, 0, 0.1);
@@ -48,6 +48,8 @@ select is(
 );
 select alike(tests.routes(0, 0, 600, 0) ->> 'notice', '%no better than chance%', 'the answer says why');
 select alike(core.risk_at(tests.town_point(0, 0), now()) ->> 'notice', '%than chance%', 'so does the risk of a place');
+select alike(api.reachable_safely(st_x(p), st_y(p)) ->> 'notice', '%than chance%', 'so does the reachable area')
+from tests.town_point(0, 0) as p;
 
 update core.risk_tests set verdict = 'too few crimes';
 select is(pg_temp.safest('cautions'), '["untested"]', 'a map of few crimes comes with a caution');
