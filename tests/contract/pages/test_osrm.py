@@ -17,7 +17,7 @@ from tests.support.served_town import Town
 
 FERROSTAR = Path(__file__).parents[1] / "javascript" / "ferrostar.mjs"
 NIGHT = "2026-06-05T23:30:00+09:00"
-# The town's crimes lie between these two points, so each profile takes a different route.
+# The town's crimes lie between these two points.
 WEST_END, EAST_END = "-77.0338,38.903", "-77.0272,38.904"
 ACROSS = f"{WEST_END};{EAST_END}"
 LEAFLET = """([serviceUrl, depart_at, language]) => {
@@ -46,16 +46,17 @@ def route(town: Town, profile: str, positions: str = ACROSS, query: str = "") ->
 
 
 def test_each_profile_returns_the_matching_walk_of_safe_routes(town: Town) -> None:
-    ends = {"from_lon": -77.0338, "from_lat": 38.903, "to_lon": -77.0272, "to_lat": 38.904}
+    trip = f"-77.0338,38.902;{EAST_END}"  # From this start, each profile takes another route.
+    ends = {"from_lon": -77.0338, "from_lat": 38.902, "to_lon": -77.0272, "to_lat": 38.904}
     walks = httpx.get(
         town.api.rpc("safe_routes"), params=ends | {"depart_at": NIGHT, "guidance": "true"}
     ).json()["features"]
     for profile, label in (("shortest",) * 2, ("foot", "balanced"), ("safest",) * 2):
         [walk] = [w["properties"] for w in walks if label in w["properties"]["label"]]
-        [found] = route(town, profile)["routes"]
+        [found] = route(town, profile, trip)["routes"]
         assert (found["distance"], found["risk"]) == (walk["length_m"], walk["risk"])
         assert found["distance"] == walk["guidance"]["distance"]
-    routes = route(town, "safest", query="alternatives=true")["routes"]
+    routes = route(town, "safest", trip, "alternatives=true")["routes"]
     assert [found["label"] for found in routes] == ["safest", "balanced", "shortest"]
 
 
