@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import numpy as np
 import pytest
 
-from tests.integration.crime.test_risk import in_numpy, published, refresh
 from tests.support.small_city import SIDE, SOUTH, STEP, WEST, build, commit_crimes
+from tests.support.small_city_risk import in_numpy, published, refresh
 
 START = datetime(2016, 1, 1, 12, tzinfo=UTC)
 
