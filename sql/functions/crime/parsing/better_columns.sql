@@ -5,7 +5,8 @@ set work_mem = '64MB'
 as $$
 declare
     v_violent constant text[] := array(
-        select k.category from core.crime_categories as k where k.is_street_violence and k.category <> 'possession of weapons'
+        select k.category from core.crime_categories as k
+        where k.is_street_violence and k.category <> 'possession of weapons'
     );
     v_lacks record;
 begin
@@ -18,7 +19,9 @@ begin
 
     return array(
         with sample as materialized (
-            select c.line_number, c.action, c.time_precision, c.category, (c.occurred_at, st_x(c.geom), st_y(c.geom), c.published_category)::text as incident
+            select
+                c.line_number, c.action, c.time_precision, c.category,
+                (c.occurred_at, st_x(c.geom), st_y(c.geom), c.published_category)::text as incident
             from core.crime_candidates as c
             where c.line_number <= (select min(s.line_number) + 300 from core.crime_staging as s)
         ),

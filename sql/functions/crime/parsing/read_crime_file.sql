@@ -44,12 +44,17 @@ begin
 
     -- 201012 is read as December 2010, which would be wrong in a file that writes days with six digits.
     if (
-        select 10 * count(*) filter (where core.usual_time(d.written) is null) > count(*) and count(core.usual_time(d.written)) > 0
-        from (select distinct btrim(s.fields[v_time]) from core.crime_staging as s where length(btrim(s.fields[v_time])) = 6) as d (written)
+        select 10 * count(*) filter (where core.usual_time(d.written) is null) > count(*)
+            and count(core.usual_time(d.written)) > 0
+        from (
+            select distinct btrim(s.fields[v_time]) from core.crime_staging as s
+            where length(btrim(s.fields[v_time])) = 6
+        ) as d (written)
         where d.written ~ '^\d+$' and d.written !~ '^(0+|9+)$'
     ) then
         raise exception using errcode = 'invalid_parameter_value', message = format(
-            '%s has dates of six digits, and only some are months such as 201903. Write them as 2019-03-05 or 2019-03', p_load.header[v_time]
+            '%s has dates of six digits, and only some are months such as 201903. Write them as 2019-03-05 or 2019-03',
+            p_load.header[v_time]
         );
     end if;
 

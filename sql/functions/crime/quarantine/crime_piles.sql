@@ -20,6 +20,10 @@ kinds as materialized (
     where c.action = 'loaded'
     group by c.category
 ),
+violence as (
+    select sum(k.crimes * c.is_street_violence::integer / k.file_crimes) as share
+    from kinds as k inner join core.crime_categories as c on c.category = k.category
+),
 mix as materialized (
     select b.lon, b.lat, b.crimes as point_crimes, c.category, k.offence_class, k.is_street_violence,
         count(*) as crimes
@@ -48,9 +52,7 @@ towering as (
         m.lon, m.lat, m.point_crimes as crimes,
         m.point_crimes >= greatest(50, t.file_crimes / 50, 10 * t.tenth)
             and count(*) >= 3
-            and sum(m.crimes * m.is_street_violence::integer) / m.point_crimes < 0.25 + (
-                select sum(k.crimes * c.is_street_violence::integer / k.file_crimes)
-                from kinds as k inner join core.crime_categories as c on c.category = k.category)
+            and sum(m.crimes * m.is_street_violence::integer) / m.point_crimes < 0.25 + (select v.share from violence as v)
             and coalesce(sum(m.crimes) filter (where m.offence_class = 'property'), 0) < 0.8 * m.point_crimes as is_placeholder
     from mix as m
     cross join (
@@ -64,13 +66,17 @@ towering as (
 whole_points as (
     -- If the towering points hold half of the file's rows or more, the publisher may use fixed locations such as
     -- district centres. Their height alone then does not make them placeholders.
-    select w.lon, w.lat, w.crimes, w.is_placeholder and 2 * sum(w.crimes) over () < (select max(k.file_crimes) from kinds as k) as is_placeholder
+    select
+        w.lon, w.lat, w.crimes,
+        w.is_placeholder and 2 * sum(w.crimes) over () < (select max(k.file_crimes) from kinds as k) as is_placeholder
     from towering as w
     union all
     select g.lon, g.lat, g.crimes, g.is_placeholder from core.grouped_piles() as g where exists (select from busy)
 ),
 judged as materialized (
-    select w.lon, w.lat, w.crimes, bool_or(w.is_placeholder) as is_placeholder from whole_points as w group by w.lon, w.lat, w.crimes
+    select w.lon, w.lat, w.crimes, bool_or(w.is_placeholder) as is_placeholder
+    from whole_points as w
+    group by w.lon, w.lat, w.crimes
 )
 select m.lon, m.lat, m.category, m.crimes, true
 from masked as m

@@ -16,7 +16,8 @@ begin
         select
             p.lon, p.lat, p.category, p.crimes,
             -- If the publisher marks more rows than the other piles have together, trust that those are real.
-            p.is_placeholder and not p_keeps_piles and (p.category is not null or sum(p.crimes) over () > v_marked) as is_rejected
+            p.is_placeholder and not p_keeps_piles
+            and (p.category is not null or sum(p.crimes) over () > v_marked) as is_rejected
         from core.crime_piles() as p
     ),
     rejected as (
@@ -27,7 +28,8 @@ begin
     )
     select array(
         select format(
-            'Rows whose position the publisher marks as a placeholder: %s (%s). They are rejected. If they happened there, add --keep-piles',
+            'Rows whose position the publisher marks as a placeholder: %s (%s). '
+            'They are rejected. If they happened there, add --keep-piles',
             v_marked, array_to_string((array_agg(format('%s is %L', p_load.header[m.place], m.field)))[:3], ', or ')
         )
         from jsonb_to_recordset(v_marks) as m (place integer, field text)
@@ -74,7 +76,8 @@ begin
         )
     ) into v_notes;
 
-    update core.crime_files as f set notes = f.notes || v_notes, placeholders = coalesce(f.placeholders, '[]') || v_marks || v_placeholders
+    update core.crime_files as f
+    set notes = f.notes || v_notes, placeholders = coalesce(f.placeholders, '[]') || v_marks || v_placeholders
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
 end
 $$;

@@ -55,4 +55,4 @@ end
 $$;
 
 comment on function core.refresh_city_risk(integer, bigint[]) is
-'Refresh the risk of one city. It rebuilds the risk sums if they are stale or inaccurate, applies the rows p_change_ids of core.crime_changes, updates which edges have crime data, and publishes the result to core.road_links. is_exact is false if the city has changes to apply and also needs a rebuild, for example because so much was subtracted that the sums are inaccurate. Nothing is published then, and the caller must delete the changes from core.crime_changes and call again.';
+'Refresh the risk of one city. It rebuilds the risk sums if they are stale or inaccurate, applies the rows p_change_ids of core.crime_changes, updates which edges have crime data, and publishes the result to core.road_links. is_exact is false if the city has changes to apply and also needs a rebuild, for example because so much was subtracted that the sums are inaccurate, or because the city''s test is out of date. Nothing is published then, and the caller must delete the changes from core.crime_changes and call again.';

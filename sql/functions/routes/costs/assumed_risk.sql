@@ -11,5 +11,5 @@ select greatest(
 $$;
 
 comment on function core.assumed_risk(core.road_links, float8[], float8[], float8) is
-'Returns the risk of a link for routing, 0 to 1. A link of unknown risk gets the risk of the known links near it, and at least the city''s mean. The factors come from core.risk_terms. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the risk with which a link counts in a walk''s exposure, 0 to 1. Searches use core.search_risk. A link of unknown risk gets the risk of the known links near it, and at least the city''s mean. The factors come from core.risk_terms. The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.assumed_risk(core.road_links, float8[], float8[], float8) to saferoute_api, saferoute_tasks;
