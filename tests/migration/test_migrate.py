@@ -269,6 +269,18 @@ def test_a_no_transaction_migration_resumes_after_a_kill(
     assert new_checkout.query(IS_VALID) == [(True,)]
 
 
+def test_an_index_of_a_file_is_left_to_the_migration_that_builds_it_concurrently(
+    new_checkout: Checkout,
+) -> None:
+    index = "cities_imported on core.cities (imported_at);"
+    table = "create table if not exists core.paint (colour text);"
+    new_checkout.write("schema/899_paint.sql", f"{table}\ncreate index if not exists {index}\n")
+    # This statement would fail if the file had built the index.
+    new_checkout.add("index", f"create index concurrently {index}", "data no-transaction")
+    assert new_checkout.migrate() == ["sql/schema/899_paint.sql", "0003_index"]
+    assert new_checkout.query(IS_VALID) == [(True,)]
+
+
 def test_an_invalid_index_fails_the_migration(
     new_checkout: Checkout, session: psycopg.Connection
 ) -> None:

@@ -124,8 +124,11 @@ def obsolete(connection: psycopg.Connection, found: Sequence[Source]) -> list[st
     return sorted(_recorded_objects(connection) - _created_objects(found))
 
 
-def run(connection: psycopg.Connection, changed: Sequence[Source]) -> None:
-    """Rerun these files. The caller must have opened a transaction."""
+def run(connection: psycopg.Connection, changed: Sequence[Source], deferred: set[str]) -> None:
+    """Rerun these files. The caller must have opened a transaction.
+
+    The indexes in `deferred` are left to a migration, which builds them without blocking writers.
+    """
     before: list[tuple[str, int]] = connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()
     every = sources.files()
     ours = _recorded_objects(connection) | _created_objects(every)
@@ -133,7 +136,7 @@ def run(connection: psycopg.Connection, changed: Sequence[Source]) -> None:
     # Make up to three passes. Dropping an object may cascade to other objects from `sql/`, which
     # the next pass recreates, and recreating them may require further drops.
     for _ in range(3):
-        if not _run_all(connection, found, before, ours):
+        if not _run_all(connection, found, before, ours, deferred):
             break
         there = {name for name, _ in connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()}
         found = [
@@ -179,20 +182,23 @@ def _run_all(
     found: Sequence[Source],
     before: list[tuple[str, int]],
     ours: set[str],
+    deferred: set[str],
 ) -> bool:
     """Run the files. Return whether anything had to be dropped."""
-    first = [_run(connection, source, ours) for source in found if not source.is_last]
+    first = [_run(connection, source, ours, deferred) for source in found if not source.is_last]
     old = _drop_old_functions(connection, before, ours)
-    last = [_run(connection, source, ours) for source in found if source.is_last]
+    last = [_run(connection, source, ours, deferred) for source in found if source.is_last]
     return any((*first, old, *last, _drop_old_functions(connection, before, ours)))
 
 
-def _run(connection: psycopg.Connection, source: Source, ours: set[str]) -> bool:
+def _run(
+    connection: psycopg.Connection, source: Source, ours: set[str], deferred: set[str]
+) -> bool:
     """Run one file. Return whether old functions or views had to be dropped to make it succeed."""
     role = f"set local role {source.role}"
     if source.has_tables:
         connection.execute(role.encode())
-        _run_what_is_new(connection, source)
+        _run_what_is_new(connection, source, deferred)
         connection.execute("reset role")
         return False
     # Send the file together with the savepoint and role commands in one round trip, because there
@@ -211,7 +217,7 @@ def _run(connection: psycopg.Connection, source: Source, ours: set[str]) -> bool
     return True
 
 
-def _run_what_is_new(connection: psycopg.Connection, source: Source) -> None:
+def _run_what_is_new(connection: psycopg.Connection, source: Source, deferred: set[str]) -> None:
     """Run a file's statements, except those that create a table or index that already exists.
 
     Those statements are skipped because even `create ... if not exists` can wait for locks. Raise
@@ -220,6 +226,8 @@ def _run_what_is_new(connection: psycopg.Connection, source: Source) -> None:
     for statement in statements(source.text):
         kind, name = made(statement.text) or ("", "")
         if kind == "index":
+            if name in deferred:
+                continue
             on = _ON_TABLE.search(statement.text)
             name = f"{on[1]}.{name}" if on else name
         if kind not in ("table", "index") or not _exists(connection, name):

@@ -33,6 +33,7 @@ _NAME = re.compile(r"(\d{4})_([a-z0-9]+(?:_[a-z0-9]+)*)")
 _HEADER = "-- migration: "
 _FLAGS = ("no-transaction", "superuser")
 _EARLIER = re.compile(r"^-- also applied as sha256:([0-9a-f]{64})$", re.MULTILINE)
+_CONCURRENT_INDEX = re.compile(r"^create index concurrently (?:if not exists )?(\w+)", re.MULTILINE)
 _TRANSACTION_CONTROL = re.compile(
     r"(begin|start\s+transaction|commit|end|rollback|abort|savepoint|prepare\s+transaction)\b",
     re.IGNORECASE,
@@ -82,6 +83,11 @@ class Migration:
         file lists in `-- also applied as` comments.
         """
         return {self.checksum, *_EARLIER.findall(self.text)}
+
+    @property
+    def indexes(self) -> list[str]:
+        """The names of the non-unique indexes that this migration builds concurrently."""
+        return _CONCURRENT_INDEX.findall(self.text)
 
     @cached_property
     def statements(self) -> list[Statement]:

@@ -178,7 +178,8 @@ def due(state: State, phase: str | None) -> list[Step]:
         step = Step(migration.name, act, [migration.name], migration.in_transaction, joins)
         steps[migration.phase].append(step)
     if state.outdated:
-        act = partial(installed.run, changed=state.outdated)
+        deferred = {name for migration in state.pending for name in migration.indexes}
+        act = partial(installed.run, changed=state.outdated, deferred=deferred)
         names = [f"sql/{source.name}".removeprefix("sql/../") for source in state.outdated]
         made = [each for source in state.outdated for each in source.makes]
         steps["pre"].append(Step(_files_label(names), act, names, joins=True, replaces=made))
