@@ -269,15 +269,16 @@ def test_a_no_transaction_migration_resumes_after_a_kill(
     assert new_checkout.query(IS_VALID) == [(True,)]
 
 
+@pytest.mark.parametrize("file", ["schema/899_paint.sql", "schema/999_paint.sql"])
 def test_an_index_of_a_file_is_left_to_the_migration_that_builds_it_concurrently(
-    new_checkout: Checkout,
+    new_checkout: Checkout, file: str
 ) -> None:
     index = "cities_imported on core.cities (imported_at);"
     table = "create table if not exists core.paint (colour text);"
-    new_checkout.write("schema/899_paint.sql", f"{table}\ncreate index if not exists {index}\n")
+    new_checkout.write(file, f"{table}\ncreate index if not exists {index}\n")
     # This statement would fail if the file had built the index.
     new_checkout.add("index", f"create index concurrently {index}", "data no-transaction")
-    assert new_checkout.migrate() == ["sql/schema/899_paint.sql", "0003_index"]
+    assert new_checkout.migrate() == [f"sql/{file}", "0003_index"]
     assert new_checkout.query(IS_VALID) == [(True,)]
 
 

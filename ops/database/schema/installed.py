@@ -80,6 +80,7 @@ left join pg_proc as p on u.classid = 'pg_proc'::regclass and p.oid = u.objid
 where (u.classid, u.objid) <> (%(classid)s::regclass, %(objid)s::oid)
 """
 _DROPPED = ("policy", "trigger", "view", "function", "procedure")
+_INDEX = re.compile(r"^create index if not exists (\w+)[^;]*;", re.MULTILINE)
 _ON_TABLE = re.compile(r"\bon (?:only )?(\w+)\.")
 _PARTS = ("pg_rewrite", "pg_type")
 _CANNOT_REPLACE = (
@@ -171,6 +172,15 @@ def drop(connection: psycopg.Connection, obsolete: Sequence[str]) -> None:
     connection.execute("delete from core.installed_files where path <> all(%s)", [names])
 
 
+def _without(script: str, indexes: set[str]) -> str:
+    """Return a script without the statements that create these indexes. Line numbers stay."""
+
+    def blank(statement: re.Match[str]) -> str:
+        return "\n" * statement[0].count("\n") if statement[1] in indexes else statement[0]
+
+    return _INDEX.sub(blank, script)
+
+
 def _has_missing_function(source: Source, functions: set[str]) -> bool:
     """Return whether one of the file's functions is missing from the database."""
     made = map(_kind_and_name, source.makes)
@@ -196,15 +206,16 @@ def _run(
 ) -> bool:
     """Run one file. Return whether old functions or views had to be dropped to make it succeed."""
     role = f"set local role {source.role}"
+    script = _without(source.text, deferred)
     if source.has_tables:
         connection.execute(role.encode())
-        _run_what_is_new(connection, source, deferred)
+        _run_what_is_new(connection, source, script)
         connection.execute("reset role")
         return False
     # Send the file together with the savepoint and role commands in one round trip, because there
     # are hundreds of files. The commands are put on the file's first line, so that line numbers in
     # errors still match the file.
-    text = Statement(1, f"savepoint file; {role}; {source.text}; reset role; release file")
+    text = Statement(1, f"savepoint file; {role}; {script}; reset role; release file")
     try:
         _execute(connection, source, text)
         return False
@@ -217,17 +228,15 @@ def _run(
     return True
 
 
-def _run_what_is_new(connection: psycopg.Connection, source: Source, deferred: set[str]) -> None:
+def _run_what_is_new(connection: psycopg.Connection, source: Source, script: str) -> None:
     """Run a file's statements, except those that create a table or index that already exists.
 
     Those statements are skipped because even `create ... if not exists` can wait for locks. Raise
     OperatorError if an existing table lacks a column that the file defines.
     """
-    for statement in statements(source.text):
+    for statement in statements(script):
         kind, name = made(statement.text) or ("", "")
         if kind == "index":
-            if name in deferred:
-                continue
             on = _ON_TABLE.search(statement.text)
             name = f"{on[1]}.{name}" if on else name
         if kind not in ("table", "index") or not _exists(connection, name):
