@@ -1,6 +1,8 @@
 """`saferoute partitions`: `list` and `maintain`, and the subcommands of other modules."""
 
+from collections.abc import Callable
 from dataclasses import asdict
+from functools import partial
 from itertools import groupby
 from typing import Annotated
 
@@ -16,10 +18,14 @@ from ops.database.partitions import (
     regions,
     restore,
     retention,
+    walker_indexes,
 )
 from ops.people import deletions, expiry
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
+
+_DELETING_S = 1200
+"""The time for a backlog of deleted accounts. Exports wait meanwhile, and give up after an hour."""
 
 app = typer.Typer(help="Manage partitions and archives.", no_args_is_help=True)
 app.command()(health.health)
@@ -65,9 +71,10 @@ def maintain(
     their partition did not exist, and has pg_partman retire expired partitions. It also finishes
     erasing the accounts and walks that people have deleted, and deletes the archives and other
     personal data whose retention has passed. Run it at least once a day. If a table or a period
-    fails, the others are still processed, and the exit code is 2.
+    fails, the others are still processed, and the exit code is 2. If another command, such as an
+    export, holds the maintenance lock, it waits for up to an hour.
     """
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
+    with upkeep.connect() if dry_run else upkeep.exclusive("maintain") as connection:
         entries = [upkeep.find_set(connection, name)] if name else None
         entries = entries or upkeep.partition_sets(connection)
         problems: list[str] = []
@@ -75,17 +82,19 @@ def maintain(
             runs = [maintenance.preview(connection, entry) for entry in entries]
         else:
             runs = [maintenance.maintain_set(connection, entry, patience) for entry in entries]
-            steps = (
+            # Retention comes first, so that no other step can use up its time.
+            steps: dict[str, Callable[[], object]] = {
+                "archives": partial(retention.delete_expired_archives, connection),
+                "retention": partial(expiry.apply_rules, connection),
+                "indexes": partial(walker_indexes.build, connection, patience),
+                "deletions": partial(deletions.finish, connection, _DELETING_S),
                 # The refresh gets its own session, which gives way to calls. This one must not,
                 # because calls wait for the locks that it takes.
-                ("risk", lambda _: risk.refresh_risk()),
-                ("archives", retention.delete_expired_archives),
-                ("deletions", deletions.finish),
-                ("retention", expiry.apply_rules),
-            )
-            for what, step in steps:
+                "risk": risk.refresh_risk,
+            }
+            for what, step in steps.items():
                 with upkeep.noting_failure(problems, what):
-                    step(connection)
+                    step()
     if as_json:
         console.show([asdict(run) for run in runs], as_json)
     else:

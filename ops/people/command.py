@@ -107,7 +107,7 @@ def erase(
     As soon as the erasure begins, the person's uploads are refused with error SR002. Archives that
     hold their data are rewritten without it. Then their positions, quarantined rows and journeys
     are removed, in small steps that do not block other users. To prove that nothing is left, every
-    table with personal data is then scanned on the primary and the replicas. If the command is
+    table with personal data is then searched on the primary and the replicas. If the command is
     interrupted, run it again. An id that was never known is refused.
     """
     user_id = _known_user_id(user)

@@ -4,14 +4,21 @@ The API removes their rows from the tables. This module does what the API cannot
 archives, and verifies the erasure on the standbys.
 """
 
+import math
+import time
+from collections import deque
+from functools import partial
 from uuid import UUID
 
 import psycopg
 
 from ops.people import archives, erasure
+from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
+TURN = 50
+"""The number of accounts, or of walks, that are finished together."""
 _REPLICA_WAIT_S = 60
 _ACCOUNTS = """
 select person_id from core.deleted_accounts
@@ -34,27 +41,50 @@ def due(connection: psycopg.Connection) -> tuple[list[UUID], list[UUID]]:
     return accounts, journeys
 
 
-def finish(connection: psycopg.Connection) -> None:
-    """Run all erasures that are due. `connection` must come from `upkeep.exclusive()`.
+def finish(connection: psycopg.Connection, seconds: float = math.inf) -> None:
+    """Run the erasures that are due, oldest first, and begin no further turn after `seconds`.
 
-    Raises OperatorError at the end if an erasure failed. The next run retries it.
+    `connection` must come from `upkeep.exclusive()`. Raises OperatorError at the end if an erasure
+    failed or had no turn. The next run continues with those.
     """
+    deadline = time.monotonic() + seconds
     accounts, journeys = due(connection)
     problems: list[str] = []
     if journeys:
+        with upkeep.noting_failure(problems):
+            _finish_journeys(connection, journeys)
+    turns = deque(_turns(accounts))
+    while turns:
+        people = turns.popleft()
         try:
-            with bar("Searching archives (rows read)") as advance:
-                archives.remove_journeys(connection, journeys, advance)
-            connection.execute("select core.finish_removed_journeys(%s)", [journeys])
-        except OperatorError as error:
+            problems += erasure.erase_together(connection, people, _REPLICA_WAIT_S)[1]
+        except erasure.UnverifiedError as error:
+            # Every further turn would wait for the same standby or for Redis.
             problems.append(str(error))
-    for user_id in accounts:
-        try:
-            problems += erasure.erase(connection, user_id, _REPLICA_WAIT_S)[1]
-        except OperatorError as error:
-            # Skip the remaining accounts. The likely cause is a standby or Redis that does not
-            # respond, and every further erasure would wait for the same timeout.
-            problems.append(str(error))
+            break
+        except (OperatorError, psycopg.Error) as error:
+            if len(people) == 1:
+                problems.append(upkeep.explain(error))
+            else:
+                # Take them one by one, so that one person's fault does not hold up the others.
+                turns.extendleft([user_id] for user_id in reversed(people))
+        if turns and time.monotonic() > deadline:
+            problems.append(
+                f"deleted accounts that are left for the next run: {sum(map(len, turns)):,}. "
+                "`saferoute users finish-deletions` finishes them now"
+            )
             break
     if problems:
         raise OperatorError("; ".join(dict.fromkeys(problems)))
+
+
+def _finish_journeys(connection: psycopg.Connection, journeys: list[UUID]) -> None:
+    with bar("Searching archives (rows read)") as advance:
+        archives.remove_journeys(connection, journeys, advance)
+    for turn in _turns(journeys):
+        step = partial(connection.execute, "select core.finish_removed_journeys(%s)", [turn])
+        upkeep.patiently(connection, "deleted walks could not be erased", step)
+
+
+def _turns(ids: list[UUID]) -> list[list[UUID]]:
+    return [ids[first : first + TURN] for first in range(0, len(ids), TURN)]

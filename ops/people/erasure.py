@@ -1,5 +1,7 @@
 """Erase a person: rewrite the archives, delete rows in small batches, and verify the result."""
 
+from functools import partial
+from itertools import product
 from typing import Any
 from uuid import UUID
 
@@ -16,8 +18,9 @@ from ops.shared.errors import OperatorError
 from ops.shared.progress import bar, step
 
 STEP_ROWS = 5000
-"""The number of rows deleted per transaction. Such a transaction takes 20 to 50 ms."""
+"""The most rows deleted per transaction. One that holds the walker's lock may end earlier."""
 _ROUNDS = 3
+_NOT_DELETED = "this person's rows could not be deleted"
 _SECONDS_FOR_REPLICAS = 60
 _OPEN = """
 select user_id from core.erasures, core.find_erased(user_digest) as user_id
@@ -26,9 +29,13 @@ where finished_at is null and user_id is not null and not (
     and exists (select from core.deleted_accounts where person_id = user_id)
 )
 """
-_STEP = "select leaf::text, removed from core.erase_user(%s, %s)"
+_STEP = "select leaf::text, removed from core.erase_user(%s, %s, core.upkeep_turn())"
 
 Receipt = dict[str, Any]
+
+
+class UnverifiedError(OperatorError):
+    """The rows are gone from the primary, but a standby or Redis has not confirmed the erasure."""
 
 
 def erase(
@@ -41,20 +48,33 @@ def erase(
     person's sessions cannot be deleted from Redis. The erasure then stays unfinished, and the next
     run resumes it.
     """
+    (finished,), out_of_reach = erase_together(connection, [user_id], seconds)
+    return finished, out_of_reach
+
+
+def erase_together(
+    connection: psycopg.Connection, user_ids: list[UUID], seconds: float
+) -> tuple[list[Receipt], list[str]]:
+    """Erase several people as `erase` does, with one vacuum and one proof for all of them.
+
+    The proof scans today's positions, which have no index on the walker yet.
+    """
     # First remove the unfinished archive files and partition copies that killed commands left
-    # behind, because they may also hold this person's data.
+    # behind, because they may also hold these people's data.
     archive.tidy(connection)
     repartition.abandon_unfinished(connection)
     out_of_reach: list[str] = []
     query = "select journey_id from core.live_positions where user_id = %s"
-    watched = [journey_id for (journey_id,) in connection.execute(query, [user_id])]
+    watched = {one: [walk for (walk,) in connection.execute(query, [one])] for one in user_ids}
     for _ in range(_ROUNDS):
-        erasure_id = _begin(connection, user_id)
+        erasures = {user_id: _begin(connection, user_id) for user_id in user_ids}
         with bar("Searching archives (rows read)") as advance:
-            out_of_reach += person_archives.settle(connection, erasure_id, user_id, advance)
+            for user_id, erasure_id in erasures.items():
+                out_of_reach += person_archives.settle(connection, erasure_id, user_id, advance)
         with bar("Rows removed") as advance:
-            _remove(connection, user_id, advance)
-        if not _remove_leftovers(connection, user_id):
+            touched = {leaf for one in user_ids for leaf in _remove(connection, one, advance)}
+            _vacuum(connection, touched)
+        if not _remove_leftovers(connection, user_ids):
             break
     else:
         raise OperatorError(
@@ -62,17 +82,19 @@ def erase(
             "`saferoute users sign-out`, then erase them again"
         )
     (lsn,) = connection.execute("select pg_current_wal_flush_lsn()::text").fetchone()  # type: ignore[misc]
-    proven, problems = proof.replicas(connection, user_id, lsn, seconds)
+    proven, problems = proof.replicas(connection, user_ids, lsn, seconds)
     if problems:
-        raise OperatorError(
+        raise UnverifiedError(
             f"the person is erased on the primary, but {'; '.join(problems)}: check "
             "`saferoute replicas status`, then run the command again"
         )
-    _clear_redis(user_id, watched)
-    statement = "select core.finish_erasure(%s, %s, %s)"
-    values = [erasure_id, lsn, Jsonb({"primary": 0, **proven})]
-    (receipt,) = connection.execute(statement, values).fetchone()  # type: ignore[misc]
-    return receipt, out_of_reach
+    receipts: list[Receipt] = []
+    for user_id, erasure_id in erasures.items():
+        _clear_redis(user_id, watched[user_id])
+        values = [erasure_id, lsn, Jsonb({"primary": 0, **proven})]
+        [(finished,)] = connection.execute("select core.finish_erasure(%s, %s, %s)", values)
+        receipts.append(finished)
+    return receipts, out_of_reach
 
 
 def finish_open() -> None:
@@ -88,7 +110,7 @@ def count(connection: psycopg.Connection, user_id: UUID) -> list[dict[str, Any]]
     """Count the rows that an erasure would remove, by table and by archive."""
     found: dict[str, int] = {}
     with bar("Tables read", len(proof.tables(connection))) as advance:
-        for relation, rows in proof.count(connection, user_id, lambda: advance(1)).values():
+        for relation, rows in proof.count(connection, [user_id], lambda: advance(1)).values():
             found[relation] = found.get(relation, 0) + rows
     with bar("Searching archives (rows read)") as advance:
         for entry in person_archives.candidates(connection, user_id):
@@ -158,25 +180,27 @@ def _begin(connection: psycopg.Connection, user_id: UUID) -> UUID:
     )
 
 
-def _remove(connection: psycopg.Connection, user_id: UUID, advance: archive.Watch) -> None:
+def _remove(connection: psycopg.Connection, user_id: UUID, advance: archive.Watch) -> set[str]:
+    """Delete the person's rows in short transactions, and return the tables that had any."""
     touched: set[str] = set()
     while removed := upkeep.patiently(
         connection,
-        "this person's rows could not be deleted",
+        _NOT_DELETED,
         lambda: connection.execute(_STEP, [user_id, STEP_ROWS]).fetchall(),
     ):
         touched.update(leaf for leaf, _ in removed)
         advance(sum(rows for _, rows in removed))
-    _vacuum(connection, touched)
+    return touched
 
 
-def _remove_leftovers(connection: psycopg.Connection, user_id: UUID) -> bool:
-    """Scan every table and remove the person's remaining rows. Return whether there were any."""
+def _remove_leftovers(connection: psycopg.Connection, user_ids: list[UUID]) -> bool:
+    """Search every table, and remove these people's rows. Return whether there were any."""
     with bar("Tables read", len(proof.tables(connection))) as advance:
-        found = proof.count(connection, user_id, lambda: advance(1))
-    for leaf in found:
-        statement = "select core.erase_leftovers(%s, %s::regclass, %s)"
-        while connection.execute(statement, [user_id, leaf, STEP_ROWS]).fetchone() != (0,):
+        found = proof.count(connection, user_ids, lambda: advance(1))
+    statement = "select core.erase_leftovers(%s, %s::regclass, %s)"
+    for user_id, leaf in product(user_ids, found):
+        step = partial(connection.execute, statement, [user_id, leaf, STEP_ROWS])
+        while upkeep.patiently(connection, _NOT_DELETED, step).fetchone() != (0,):
             pass
     _vacuum(connection, set(found))
     return bool(found)
@@ -186,7 +210,7 @@ def _clear_redis(user_id: UUID, journey_ids: list[UUID]) -> None:
     try:
         sessions.end_all(user_id, journey_ids)
     except RedisGoneError as error:
-        raise OperatorError(
+        raise UnverifiedError(
             "the person is erased from the database, but their sessions remain, because Redis "
             f"failed: {error}. Check `saferoute status`, then run the command again"
         ) from error

@@ -1,5 +1,6 @@
 """`saferoute retention`: show how long personal data is kept, and choose whether to archive it."""
 
+from collections import deque
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Annotated, Any
@@ -17,7 +18,8 @@ app = typer.Typer(help="How long personal data is kept.", no_args_is_help=True)
 
 BACKUPS_OUTLAST = 9
 """The days by which a backup can be older than SAFEROUTE_BACKUP_DAYS."""
-_BATCH = 20_000
+_BATCH = 2000
+_EXPIRE = "select ops.expire(%s, %s, core.upkeep_turn())"
 _RULES = r"""
 select
     name, description, counted, waits_for_choice, relations::text[] as tables,
@@ -121,7 +123,7 @@ def rules(connection: psycopg.Connection) -> dict[str, Rule]:
 
 
 def apply_rules(connection: psycopg.Connection) -> None:
-    """Delete all expired rows, in short transactions.
+    """Delete all expired rows, in short transactions. The rules take turns.
 
     If a rule fails, apply the others, and raise OperatorError at the end.
     """
@@ -130,21 +132,21 @@ def apply_rules(connection: psycopg.Connection) -> None:
         " where name = 'decisions'",
         [settings().backup_days + BACKUPS_OUTLAST],
     )
-    problems = []
+    problems: list[str] = []
     query = "select name from core.retentions where due_when is not null order by name"
-    for (name,) in connection.execute(query).fetchall():
+    unfinished = deque(name for (name,) in connection.execute(query))
+    while unfinished:
+        name = unfinished.popleft()
         step = partial(_expire, connection, name)
-        try:
-            while upkeep.patiently(connection, f"expired {name} could not be deleted", step):
-                pass
-        except (OperatorError, psycopg.Error) as error:
-            problems.append(f"{name}: {str(error).splitlines()[0]}")
+        with upkeep.noting_failure(problems, name):
+            if upkeep.patiently(connection, f"expired {name} could not be deleted", step):
+                unfinished.append(name)
     if problems:
         raise OperatorError("; ".join(problems))
 
 
 def _expire(connection: psycopg.Connection, name: str) -> bool:
-    return connection.execute("select ops.expire(%s, %s)", [_BATCH, name]).fetchone() != (0,)
+    return connection.execute(_EXPIRE, [_BATCH, name]).fetchone() != (0,)
 
 
 def _due(connection: psycopg.Connection) -> dict[str, int]:

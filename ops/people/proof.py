@@ -11,7 +11,7 @@ from common.settings import settings
 from ops.shared import upkeep
 
 _TABLES = "select leaf::text, user_column, relation::text from core.user_tables()"
-_COUNT = "select core.count_user_rows(%s::regclass, %s, %s)"
+_COUNT = "select core.count_user_rows(%s::regclass, %s, variadic %s::uuid[])"
 _STREAMING = """
 select application_name, coalesce(replay_lsn::text, ''), coalesce(replay_lsn >= %s::pg_lsn, false)
 from pg_stat_replication
@@ -31,15 +31,15 @@ def tables(connection: psycopg.Connection) -> list[tuple[str, str, str]]:
 
 
 def count(
-    connection: psycopg.Connection, user_id: UUID, watch: Watch = bool
+    connection: psycopg.Connection, user_ids: list[UUID], watch: Watch = bool
 ) -> dict[str, tuple[str, int]]:
-    """Count the person's rows in every table with personal data.
+    """Count these people's rows in every table with personal data.
 
     Return a dict from each table that has such rows to its parent table and its row count.
     """
     found = {}
     for leaf, column, relation in tables(connection):
-        row = connection.execute(_COUNT, [leaf, column, user_id]).fetchone()
+        row = connection.execute(_COUNT, [leaf, column, user_ids]).fetchone()
         assert row is not None
         if row[0]:
             found[leaf] = (relation, row[0])
@@ -48,12 +48,12 @@ def count(
 
 
 def replicas(
-    connection: psycopg.Connection, user_id: UUID, lsn: str, seconds: float
+    connection: psycopg.Connection, user_ids: list[UUID], lsn: str, seconds: float
 ) -> tuple[dict[str, Any], list[str]]:
     """Wait until the replicas have replayed the WAL up to `lsn`, and check the erasure on them.
 
     Return the evidence for the receipt, and a list of problems. Replicas in
-    SAFEROUTE_DATABASE_HOSTS are scanned for the person's rows. For other standbys it is enough that
+    SAFEROUTE_DATABASE_HOSTS are searched for their rows. For other standbys it is enough that
     they have replayed the erasure, because they then have the same rows as the primary.
     """
     deadline = time.monotonic() + seconds
@@ -62,7 +62,7 @@ def replicas(
     for host, port in settings().hosts:
         name = f"{host}:{port}"
         try:
-            rows = _count_on_replica(host, port, user_id, lsn, deadline)
+            rows = _count_on_replica(host, port, user_ids, lsn, deadline)
         except psycopg.OperationalError as error:
             problems.append(
                 f"the standby {name} does not answer ({str(error).strip().splitlines()[0]})"
@@ -86,8 +86,10 @@ def replicas(
     return {"asked": asked, "replayed": {name: at for name, at, _ in streaming}}, problems
 
 
-def _count_on_replica(host: str, port: int, user_id: UUID, lsn: str, deadline: float) -> int | None:
-    """Count the person's rows on a replica, once it has replayed the WAL up to `lsn`.
+def _count_on_replica(
+    host: str, port: int, user_ids: list[UUID], lsn: str, deadline: float
+) -> int | None:
+    """Count these people's rows on a replica, once it has replayed the WAL up to `lsn`.
 
     Return None if the server is the primary, and -1 if it has not reached `lsn` by the deadline.
     """
@@ -98,7 +100,7 @@ def _count_on_replica(host: str, port: int, user_id: UUID, lsn: str, deadline: f
             if not is_replica:
                 return None
             if is_there:
-                return sum(rows for _, rows in count(replica, user_id).values())
+                return sum(rows for _, rows in count(replica, user_ids).values())
             if time.monotonic() > deadline:
                 return -1
             time.sleep(_PAUSE)

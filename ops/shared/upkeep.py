@@ -6,6 +6,7 @@ is then retried. The wait must be short because other statements, such as the AP
 behind a statement that is waiting for an ACCESS EXCLUSIVE lock.
 """
 
+import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -13,6 +14,7 @@ from datetime import UTC, datetime
 from typing import Any, TypeVar
 
 import psycopg
+import typer
 from psycopg.rows import class_row, dict_row
 from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_random
 
@@ -25,6 +27,8 @@ on the table are blocked while the attempt waits.
 """
 ATTEMPTS = 100
 """How often a statement is tried before the command gives up. Attempts are 50 to 300 ms apart."""
+JOB_WAIT_S = 3600
+"""How long a nightly job waits for the maintenance lock. Workers end the job after 6,500 s."""
 _KEY = "saferoute upkeep"
 OPTIONS = sessions.options(client_connection_check_interval="1000")
 """The server checks every second that we are still connected, so that it soon releases the locks of
@@ -65,29 +69,46 @@ class PartitionSet:
 
 
 @contextmanager
-def exclusive() -> Iterator[psycopg.Connection]:
+def exclusive(job: str | None = None) -> Iterator[psycopg.Connection]:
     """Connect as the database owner and take the maintenance lock.
 
-    Raises OperatorError if another command holds the lock.
+    Raises OperatorError if another command holds the lock. A nightly `job` first waits for it for
+    `JOB_WAIT_S`, unless another run of that job is already waiting or at work.
     """
     with connect() as connection:
-        row = connection.execute(
-            "select pg_try_advisory_lock(hashtextextended(%s, 0))", [_KEY]
-        ).fetchone()
-        if row != (True,):
-            holder = connection.execute(_HOLDER, [_KEY]).fetchone()
-            who = f" (process {holder[0]}, since {holder[1]:%F %T} UTC)" if holder else ""
-            raise OperatorError(
-                f"another maintenance command is running{who}: try again when it has finished; "
-                "nothing was changed"
-            )
         try:
+            if job:
+                _lock(connection, f"{_KEY}: {job}", 0)
+            _lock(connection, _KEY, JOB_WAIT_S if job else 0)
             yield connection
         finally:
-            # Release the lock explicitly. The server ends a closed session a moment later, and the
-            # next command of a script could still find the lock taken.
+            # Release the locks explicitly. The server ends a closed session a moment later, and the
+            # next command of a script could still find them taken.
             with suppress(psycopg.Error):
-                connection.execute("select pg_advisory_unlock(hashtextextended(%s, 0))", [_KEY])
+                connection.execute("select pg_advisory_unlock_all()")
+
+
+def _lock(connection: psycopg.Connection, key: str, seconds: float) -> None:
+    def take() -> bool:
+        query = "select pg_try_advisory_lock(hashtextextended(%s, 0))"
+        return connection.execute(query, [key]).fetchone() == (True,)
+
+    def obstacle() -> str:
+        holder = connection.execute(_HOLDER, [key]).fetchone()
+        who = f" (process {holder[0]}, since {holder[1]:%F %T} UTC)" if holder else ""
+        return f"another maintenance command is running{who}"
+
+    if take():
+        return
+    if seconds:
+        typer.echo(f"Waiting, because {obstacle()}.", err=True)
+    deadline = time.monotonic() + seconds
+    # Poll, because a statement that waited for the lock would hold a snapshot all that time.
+    while time.monotonic() < deadline:
+        time.sleep(0.1)
+        if take():
+            return
+    raise OperatorError(f"{obstacle()}: try again when it has finished; nothing was changed")
 
 
 def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:

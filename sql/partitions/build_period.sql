@@ -9,6 +9,7 @@ as $$
 declare
     v_set core.partition_sets;
     v_period regclass;
+    v_index text;
 begin
     select * into strict v_set from core.partition_sets where parent = p_parent;
     v_period := core.create_partition(p_parent, p_parent, p_name);
@@ -22,6 +23,11 @@ begin
         v_period, core.create_partition(p_parent, v_period, p_name || '_default')
     );
     perform core.add_leaf(v_period, u.prefix, p_parent) from unnest(p_prefixes) as u (prefix);
+    if p_parent = 'core.journey_points'::regclass and p_lower + interval '1 day' <= now() then
+        for v_index in select m.definition from core.missing_walker_indexes(v_period) as m loop
+            execute 'create index ' || v_index;
+        end loop;
+    end if;
     return v_period;
 end
 $$;

@@ -318,6 +318,7 @@ _SERVER: dict[str, Arguments] = {
     "tasks.sound_alarm": lambda w, d: {"p_now": _in_minutes(w, 1)},
     "tasks.nudge": lambda w, d: {"p_limit": 100},
     "tasks.tidy": lambda w, d: {"p_limit": 100},
+    "tasks.continue_deletions": _nothing,
     "tasks.sweep_access": lambda w, d: {"p_now": _in_minutes(w, 600_000)},
     "tasks.note_access_used": lambda w, d: {"p_kind": "link", "p_id": w.newest("share_id")},
     "tasks.claim_delivery": lambda w, d: {"p_delivery_id": w.newest("due_delivery_id")},

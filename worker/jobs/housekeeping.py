@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import time
 
 from common.redis.client import RedisGoneError
 from common.settings import settings
@@ -12,6 +13,8 @@ from worker.runtime import database
 _LOG = logging.getLogger("saferoute.worker")
 _AT_ONCE = 500
 """The maximum number of rows that `tidy` deletes per query."""
+_DELETING_S = 30
+"""The time that one run of `tidy` spends on deleted accounts and walks."""
 
 
 @app.task(name="sweep_access")
@@ -28,8 +31,11 @@ def sweep_reports() -> None:
 
 @app.task(name="tidy")
 def tidy() -> None:
-    """Delete rows whose retention period has ended."""
+    """Delete rows whose retention period has ended, and then those that people have deleted."""
     while database.call("tidy", _AT_ONCE) >= _AT_ONCE:
+        pass
+    deadline = time.monotonic() + _DELETING_S
+    while database.call("continue_deletions") and time.monotonic() < deadline:
         pass
 
 

@@ -31,7 +31,7 @@ def refresh_analytics() -> None:
     """
     # Take the maintenance lock, so that no user is erased meanwhile. A concurrent erasure could
     # miss the rows that this command adds for that user.
-    with upkeep.exclusive() as connection:
+    with upkeep.exclusive("refresh-analytics") as connection:
         priority.give_way(connection)
         connection.execute("select core.refresh_city_cells()")
         (today,) = connection.execute("select date_trunc('day', now(), 'UTC')").fetchone()  # type: ignore[misc]

@@ -92,7 +92,7 @@ def test_a_maintenance_command_is_refused_while_another_one_runs(
     db: psycopg.Connection, owner: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     make_day(db, START, 3)
-    for command in (["maintain"], ["retire"], ["restore", "journey_points", PERIOD]):
+    for command in (["retire"], ["restore", "journey_points", PERIOD]):
         refused = saferoute_here("partitions", *command)
         assert refused.returncode == 2
         assert f"another maintenance command is running (process {owner.info.backend_pid}" in (

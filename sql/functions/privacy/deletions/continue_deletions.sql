@@ -1,34 +1,40 @@
-create or replace function ops.continue_deletions(p_user_id uuid) returns void
+create or replace function ops.continue_deletions(p_turn interval) returns boolean
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
+set lock_timeout = '40ms'
 as $$
 declare
-    v_left bigint := 50000;
-    v_account core.deleted_accounts;
+    v_due record;
 begin
-    for v_account in
-        select a.* from core.deleted_accounts as a
-        where a.erased_at is null and a.emptied_at is null and (p_user_id is null or a.person_id = p_user_id)
-            and not core.alerts_need_person(a.person_id)
-        order by a.deleted_at limit 10
-        for update skip locked
+    for v_due in
+        select a.person_id, null::uuid as journey_id, a.deleted_at
+        from core.deleted_accounts as a
+        where a.erased_at is null and a.emptied_at is null
+        union all
+        select null as person_id, r.journey_id, r.removed_at as deleted_at
+        from core.removed_journeys as r
+        where
+            r.erased_at is null and not core.alerts_need_journey(r.journey_id)
+            and r.user_id = (select j.user_id from core.journeys as j where j.journey_id = r.journey_id)
+        order by deleted_at
     loop
-        v_left := v_left - (
-            select coalesce(sum(s.removed), 0)
-            from core.erase_step(core.begin_erasure(v_account.person_id), v_account.person_id, v_left) as s
-        );
-        exit when v_left <= 0;
-        update core.deleted_accounts as a set emptied_at = clock_timestamp(), addresses = '{}'
-        where a.id_digest = v_account.id_digest;
+        begin
+            if v_due.journey_id is not null then
+                perform ops.erase_removed_journey(v_due.journey_id);
+                return true;
+            elsif ops.empty_account(v_due.person_id, p_turn) then
+                return true;
+            end if;
+        exception when lock_not_available then
+            -- This has released the walker's lock. The next run tries this deletion again.
+            continue;
+        end;
     end loop;
-
-    perform ops.erase_removed_journey(r.journey_id)
-    from core.removed_journeys as r
-    inner join core.journeys as j on j.journey_id = r.journey_id
-    where p_user_id is null and r.erased_at is null and not core.alerts_need_journey(r.journey_id);
+    return false;
 end
 $$;
 
-comment on function ops.continue_deletions(uuid) is
-'Deletes up to 50,000 rows of a deleted account, unless an alert still needs them. If p_user_id is null, it does that for all deleted accounts, and also erases the walks that users have deleted and that no alert needs any longer. The daily maintenance erases the data from the archives and verifies the erasure.';
-grant execute on function ops.continue_deletions(uuid) to saferoute_auth, saferoute_tasks;
+comment on function ops.continue_deletions(interval) is
+'Works for one turn on the oldest deleted account or walk that still has rows, and that no alert needs and nobody has '
+'locked. Returns false if there is none. The daily maintenance erases the data from the archives, and verifies it.';
+grant execute on function ops.continue_deletions(interval) to saferoute_tasks;

@@ -5,11 +5,14 @@ as $$
 declare
     v_erasure_id uuid;
 begin
-    perform core.lock_walker(p_user_id);
-    -- Take the user's upload lock, to wait for position uploads that have already read their journey. Later uploads
-    -- will not find the journey.
-    perform pg_advisory_xact_lock(core.uploads_key(p_user_id));
-    update core.journeys set erasing_since = clock_timestamp() where user_id = p_user_id and erasing_since is null;
+    -- Every step of an erasure comes here, and takes the locks only if there is something to hide.
+    if exists (select from core.journeys as j where j.user_id = p_user_id and j.erasing_since is null) then
+        perform core.lock_walker(p_user_id);
+        -- Take the user's upload lock, to wait for position uploads that have already read their journey. Later uploads
+        -- will not find the journey.
+        perform pg_advisory_xact_lock(core.uploads_key(p_user_id));
+        update core.journeys set erasing_since = clock_timestamp() where user_id = p_user_id and erasing_since is null;
+    end if;
 
     insert into core.erasures (user_digest, removed)
     select core.user_digest(p_user_id), jsonb_object_agg(d.relation::text, 0) from core.user_data as d

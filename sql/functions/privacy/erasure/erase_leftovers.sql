@@ -14,4 +14,4 @@ end
 $$;
 
 comment on function core.erase_leftovers(uuid, regclass, bigint) is
-'Deletes up to p_limit of a user''s rows from one table of core.user_tables(). It scans the whole table, so it also finds rows that cannot be reached through the user''s journeys. Returns the number of deleted rows, and adds it to the open erasure receipt.';
+'Deletes up to p_limit of a user''s rows from one table of core.user_tables(). It searches by the user column, so it also finds rows that cannot be reached through the user''s journeys. Returns the number of deleted rows, and adds it to the open erasure receipt.';

@@ -8,6 +8,9 @@ declare
     v_place record;
     v_left bigint := p_limit;
 begin
+    if not exists (select from core.journeys as j where j.user_id = p_user_id) then
+        return;
+    end if;
     -- Visit only the leaf partitions that overlap the days and geohash cells of the user's journeys. Within a
     -- partition, the primary key finds the rows by journey_id.
     for v_place in

@@ -1,6 +1,6 @@
-create or replace function core.erase_user(p_user_id uuid, p_limit bigint default 5000)
+create or replace function core.erase_user(p_user_id uuid, p_limit bigint default 5000, p_turn interval default null)
 returns table (relation regclass, leaf regclass, removed bigint)
-language plpgsql volatile strict parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -22,9 +22,9 @@ begin
             hint = 'Run `saferoute users erase`, which can also change the archive files.';
     end if;
 
-    return query select s.relation, s.leaf, s.removed from core.erase_step(v_erasure_id, p_user_id, p_limit) as s;
+    return query select s.relation, s.leaf, s.removed from core.erase_step(v_erasure_id, p_user_id, p_limit, p_turn) as s;
 end
 $$;
 
-comment on function core.erase_user(uuid, bigint) is
-'Runs one step of an erasure. It deletes up to p_limit of a user''s rows, table by table in the order of core.user_data, and counts them in the open receipt. Returns the number deleted from each table, and no rows once nothing is left. An interrupted step is rolled back.';
+comment on function core.erase_user(uuid, bigint, interval) is
+'Runs one step of an erasure. It deletes up to p_limit of a user''s rows, table by table in the order of core.user_data, and counts them in the open receipt. It stops early once it has held the walker''s lock for p_turn. Returns the number deleted from each table, and no rows once nothing is left. An interrupted step is rolled back.';

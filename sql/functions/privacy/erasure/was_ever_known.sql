@@ -11,7 +11,7 @@ begin
     then
         return true;
     end if;
-    -- The positions come last, because they have no index on the user.
+    -- The positions come last, because today's have no index on the user.
     for v_table in
         select t.leaf, t.user_column from core.user_tables() as t
         inner join core.user_data as d on d.relation = t.relation

@@ -6,14 +6,14 @@ declare
     v_alert record;
 begin
     for v_alert in
-        select a.alert_id, a.user_id, a.journey_id
+        select a.alert_id, a.journey_id
         from core.alerts as a
         inner join core.journeys as j on j.journey_id = a.journey_id
         inner join core.known_periods as k on k.period = p_period and k.parent = 'core.journey_points'::regclass
         where a.ended_at is null and j.points_from < k.upper_bound and j.points_until > k.lower_bound
-        order by a.user_id
     loop
-        perform core.lock_walker(v_alert.user_id);
+        -- The walker is not locked, because her next SOS would wait until the day is dropped. If the alert ends
+        -- meanwhile, the copy expires with its other positions.
         execute format(
             'insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m, battery_pct, received_at) '
             'select $1, recorded_at, user_id, geom, accuracy_m, battery_pct, recorded_at from %s where journey_id = $2 '

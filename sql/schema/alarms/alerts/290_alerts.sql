@@ -85,6 +85,10 @@ comment on column core.alerts.notice is
 comment on column core.alerts.notice_at is 'When notice was set.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 create index if not exists alerts_journey on core.alerts (journey_id);
+-- The retention of alerts repeats this expression. It is null for anonymised alerts, which stay for ever.
+create index if not exists alerts_expiry on core.alerts (
+    (case when user_id is not null then least(ended_at, nullif(shown_ended_at, '-infinity')) end)
+);
 
 create table if not exists core.alert_aliases (
     alias_id uuid not null,

@@ -65,6 +65,7 @@ comment on column core.counted_people.user_id is 'The walker.';
 comment on column core.counted_people.period is 'The first day of the month, UTC. In a row whose cell is the empty string, it is the start of the hour instead.';
 comment on column core.counted_people.cell is 'The place where the user walked in that month, as a geohash of six characters (about a square kilometre). It is the empty string in a row that records only the hour in which they walked.';
 comment on column core.counted_people.week_part is 'The part of the week in which the user walked (core.week_part); 0 if cell is the empty string.';
+create index if not exists counted_people_period on core.counted_people (period);
 alter table core.counted_people enable row level security;
 drop policy if exists own_rows on core.counted_people;
 create policy own_rows on core.counted_people to saferoute_api

@@ -35,6 +35,8 @@ comment on column core.removed_journeys.walked is 'The UTC days on which the wal
 comment on column core.removed_journeys.removed_at is 'When the walker removed the walk.';
 comment on column core.removed_journeys.erased_at is 'When the walk was also erased from the archives.';
 create index if not exists removed_journeys_user on core.removed_journeys (user_id);
+create index if not exists removed_journeys_removed on core.removed_journeys (removed_at);
+create index if not exists removed_journeys_erased on core.removed_journeys (erased_at);
 grant select, insert on core.removed_journeys to saferoute_api;
 
 -- An export omits erased_at. If the walker was forced to cancel an alert (under duress), the alert secretly stays open

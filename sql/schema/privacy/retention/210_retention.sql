@@ -27,5 +27,5 @@ comment on column core.retentions.kept_for is 'The retention. If it is null, a r
 comment on column core.retentions.counted is 'The words that follow the retention: from when it is counted, or until when the data is kept.';
 comment on column core.retentions.due_when is 'An SQL condition that is true for an expired row t. $1 is now() minus the retention, and $2 is the result of core.days_with_positions. It is null if ops.expire does not delete this data.';
 comment on column core.retentions.expire_with is 'The function in schema core that takes an array of expired rows and $1, and runs while their walkers are locked. If it is null, the rows are deleted.';
-comment on column core.retentions.is_daily is 'Whether only the daily maintenance applies the rule, because it scans a large table. Workers apply the others every ten minutes.';
+comment on column core.retentions.is_daily is 'Whether only the daily maintenance applies the rule. Workers apply the others every ten minutes.';
 comment on column core.retentions.needs_choice is 'Whether the rule waits for the operator''s choice (core.retention_choice) in a migrated installation.';

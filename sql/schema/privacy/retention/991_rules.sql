@@ -3,7 +3,8 @@
 delete from core.retentions
 where not needs_choice and name <> 'decisions';
 
--- Workers delete these rows. due_when should use an index.
+-- Workers delete these rows. due_when should use an index. OFFSET 0 keeps a subquery a lookup for each row, where a
+-- join might read all of the other table.
 insert into core.retentions (name, relations, description, kept_for, counted, due_when) values
 (
     'access_notices', '{core.access_notices}', 'Notices about access to an account, with its earlier addresses', '7 days',
@@ -15,7 +16,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'alert_positions', '{core.alert_positions}', 'Positions sent during an alert', null,
     'until the alert ends, and for another hour if a contact has closed it',
     'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at is not null
-        and (a.ended_by_role is distinct from ''contact'' or a.ended_at < now() - interval ''1 hour''))'
+        and (a.ended_by_role is distinct from ''contact'' or a.ended_at < now() - interval ''1 hour'') offset 0)'
 ),
 ('analyses', '{core.route_analyses}', 'Routes that a person had analysed', '1 day', 'after the request', 'asked_at < $1'),
 ('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < now()'),
@@ -26,14 +27,14 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at < $1
         and not exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
         and not exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.kind = a.state
-            and (d.state = ''queued'' or d.is_dead and not a.holds_contacts)))'
+            and (d.state = ''queued'' or d.is_dead and not a.holds_contacts) offset 0) offset 0)'
 ),
 (
     'failing_addresses', '{core.failing_addresses}', 'The note that messages to an address fail', '1 day',
     'after the last failure, but not until the walker has removed that address or contact',
     'failed_at < $1
-        and not exists (select from core.contacts as c where c.user_id = t.user_id and c.address = t.address)
-        and not exists (select from core.users as u where u.user_id = t.user_id and t.address in (u.phone, u.email))'
+        and not exists (select from core.contacts as c where c.user_id = t.user_id and c.address = t.address offset 0)
+        and not exists (select from core.users as u where u.user_id = t.user_id and t.address in (u.phone, u.email) offset 0)'
 ),
 (
     'early_cancellations', '{core.early_cancellations}', 'Cancellations that arrived before their SOS', '1 day',
@@ -53,7 +54,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 (
     'messengers', '{core.contact_messengers}', 'The ntfy topic or Telegram chat of a contact', null,
     'until the contact disconnects it, withdraws or is removed',
-    'not exists (select from core.contacts as c where c.contact_id = t.contact_id and c.address = t.contact_address and c.state = ''accepted'')
+    'not exists (select from core.contacts as c where c.contact_id = t.contact_id and c.address = t.contact_address and c.state = ''accepted'' offset 0)
         and not exists (select from core.alert_recipients as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
 ),
 ('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= now()'),
@@ -83,8 +84,9 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 (
     'consents', '{core.contact_consents}', 'When contacts were asked and what they answered, with a hash of their address', '3 years',
     'after the contact was removed or given another address',
-    'exists (select from core.contact_consents as r where r.event = ''removed'' and r.recorded_at < $1
-        and r.contact_id = t.contact_id and r.address_digest = t.address_digest and r.recorded_at >= t.recorded_at)', true
+    'contact_id = any(array(select r.contact_id from core.contact_consents as r where r.event = ''removed'' and r.recorded_at < $1))
+        and exists (select from core.contact_consents as r where r.event = ''removed'' and r.recorded_at < $1
+        and r.contact_id = t.contact_id and r.address_digest = t.address_digest and r.recorded_at >= t.recorded_at offset 0)', true
 ),
 ('manual_changes', '{core.manual_changes}', 'When a DBA changed which table by hand, without any value', '1 year', 'after the statement', 'changed_at < $1', true),
 (
@@ -130,15 +132,16 @@ from (
     (
         'walks', '{core.journeys,core.watches,core.journey_events,core.journey_shares,core.geofences}',
         'Walks: start, destination, route, areas, links and the events of the watch', null, 'after the end of the day of their last position',
-        'greatest(started_at, points_until) <= $1 and (points_from is null or not tstzrange(points_from, points_until) && $2)
-        and not exists (select from core.watches as w where w.journey_id = t.journey_id and w.ended_at is null)
+        'started_at <= date_trunc(''day'', $1, ''UTC'')
+        and (points_from is null or points_until <= $1 and not tstzrange(points_from, points_until) && $2)
+        and not exists (select from core.watches as w where w.journey_id = t.journey_id and w.ended_at is null offset 0)
         and not (core.alerts_need_journey(journey_id) and (erasing_since is not null or core.shows_open_alert(user_id, journey_id)))',
         'expire_walks'
     ),
     (
         'alerts', '{core.alerts,core.alert_aliases,core.alert_deliveries,core.alert_events}',
         'Alerts: the walker, position and text, and who was told at which address', '90 days', 'after the alert has ended',
-        'user_id is not null and (ended_at < $1 or isfinite(shown_ended_at) and shown_ended_at < $1)', 'expire_alerts'
+        'case when user_id is not null then least(ended_at, nullif(shown_ended_at, ''-infinity'')) end < $1', 'expire_alerts'
     ),
     -- A row stays while its positions do, because they would otherwise be counted a second time.
     (

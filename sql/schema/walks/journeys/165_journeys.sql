@@ -33,6 +33,8 @@ comment on column core.journeys.clock_ahead_by is 'How far the phone''s clock wa
 comment on column core.journeys.clock_ahead_at is 'The newest timestamp, before correction, of the last batch of positions whose times were corrected. It is used to recognise that batch if the phone sends it again.';
 comment on column core.journeys.time_zone is 'The phone''s time zone, as core.known_time_zone returns it. It gives the local time and emergency number outside the imported cities.';
 create index if not exists journeys_user on core.journeys (user_id, started_at desc);
+-- This index finds the walks that have expired.
+create index if not exists journeys_started on core.journeys (started_at);
 -- This index lets ops.activity count the walks under way.
 create index if not exists journeys_open on core.journeys (started_at) where ended_at is null;
 grant select, insert, update on core.journeys to saferoute_api;
@@ -87,4 +89,5 @@ comment on column core.point_quarantine.digest is 'MD5 of the point, so that a r
 comment on column core.point_quarantine.fixed is 'The position as an operator has corrected it; null if it has not been corrected. Replaying the row stores this version instead of the original.';
 comment on column core.point_quarantine.recorded_at is 'The time in the point, or in its corrected version; null if there is no readable time.';
 create index if not exists point_quarantine_reason on core.point_quarantine (reason, quarantine_id);
+create index if not exists point_quarantine_received on core.point_quarantine (received_at);
 grant select, insert on core.point_quarantine to saferoute_api;

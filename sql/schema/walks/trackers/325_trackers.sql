@@ -34,6 +34,7 @@ comment on column core.trackers.confirmed_sos_id is 'The id of the tracker''s la
 comment on column core.trackers.confirmed_at is 'When the confirmation of confirmed_sos_id was queued.';
 comment on column core.trackers.removed_digest is 'The digest of the key, if a user who has set a cancel code removed the tracker during an alert. That alert keeps getting its positions.';
 create index if not exists trackers_user on core.trackers (user_id);
+create index if not exists trackers_revoked on core.trackers (revoked_at) where revoked_at is not null;
 create index if not exists trackers_removed on core.trackers (removed_digest) where removed_digest is not null;
 grant select, insert, delete, update (digest, revoked_at, removed_digest) on core.trackers to saferoute_api;
 grant select, update (last_heard_at, last_position_at, last_result, format) on core.trackers to saferoute_ingest;

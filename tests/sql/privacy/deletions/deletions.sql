@@ -65,7 +65,7 @@ from core.contacts as c
 where c.contact_id = l.contact_id and c.name <> 'Him';
 select auth.delete_account('00000000-0000-4000-8000-000000000001');
 select auth.empty_account('00000000-0000-4000-8000-000000000001');
-select tasks.tidy(100);
+select count(tasks.continue_deletions()) from generate_series(1, 50);
 select is_empty($$select from core.users$$, 'the account row is deleted at once, so its phone number can be used again');
 select set_eq(
     $$select c.name from core.contact_links inner join core.contacts as c using (contact_id)$$, array['Mum', 'Ben', 'Joe'],
@@ -101,13 +101,13 @@ where c.name = 'Joe';
 select tests.mum();
 select is(api.resolve_alert('00000000-0000-7000-8000-0000000000a2') ->> 'state', 'resolved', 'two contacts can resolve the deleted user''s alert');
 reset role;
-select tasks.tidy(100);
+select count(tasks.continue_deletions()) from generate_series(1, 50);
 select is(tests.points('00000000-0000-7000-8000-0000000000a2'), 0::bigint, 'the walk is deleted once the alert has ended');
 select cmp_ok(tests.rows_of_zoe(), '>', 0::numeric, 'the deleted user''s contacts are kept until the all-clear has been sent to them');
 select tests.escalate();
 select tests.pass('1 minute');
 select tests.send_due();
-select tasks.tidy(100);
+select count(tasks.continue_deletions()) from generate_series(1, 50);
 select is(tests.rows_of_zoe(), 0::numeric, 'no row of the user is left after the all-clear');
 select is((select addresses from core.deleted_accounts), '{}', 'the deleted user''s phone number is not retained');
 select is_empty($$select from ops.deletions where waits_for_alert$$, 'no deletion is pending');

@@ -1,0 +1,39 @@
+"""Index the finished days of positions by walker, so that erasures and exports do not scan them."""
+
+import time
+
+import psycopg
+
+from ops.shared.errors import OperatorError
+
+_SECONDS = 600
+"""After this time no further index is begun, and the next run builds the rest."""
+_MISSING = """
+select m.definition, m.invalid::text[]
+from core.periods('core.journey_points') as p, core.missing_walker_indexes(p.period) as m
+where p.upper_bound <= now() order by p.lower_bound desc
+"""
+
+
+def build(connection: psycopg.Connection, patience: float) -> None:
+    """Build the missing indexes concurrently, because late positions may still arrive.
+
+    `connection` must come from `upkeep.exclusive()`. Raises OperatorError if a build has waited for
+    an older transaction for `patience` seconds.
+    """
+    deadline = time.monotonic() + _SECONDS
+    connection.execute(f"set lock_timeout = {round(patience * 1000)}")
+    try:
+        for definition, invalid in connection.execute(_MISSING).fetchall():
+            if time.monotonic() > deadline:
+                break
+            for index in invalid:
+                connection.execute(f"drop index concurrently {index}")
+            connection.execute(f"create index concurrently {definition}")
+    except psycopg.errors.LockNotAvailable as error:
+        raise OperatorError(
+            f"a finished day of positions was not indexed, because a transaction lasted over "
+            f"{patience:g} s: find it in pg_stat_activity. The next run tries again"
+        ) from error
+    finally:
+        connection.execute("reset lock_timeout")
