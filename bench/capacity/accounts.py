@@ -3,24 +3,14 @@
 from dataclasses import dataclass
 from typing import cast
 
-import psycopg
-
 from api.callers.signing import Signing
-from api.endpoints.accounts.passwords import Passwords
 from api.endpoints.accounts.sessions import Sessions
-from bench.capacity.data import PERSON
 from bench.capacity.server import OneServer
 from bench.sessions import DEVICE, Batch
 from common.redis.client import Redis
 from common.settings import settings
 from ops.shared import logins
-
-PASSWORD = "a made-up password"
-_USERS = f"""
-insert into core.users (user_id, email, email_verified_at, password_hash, language)
-select ('{PERSON}' || lpad(to_hex(n), 12, '0'))::uuid, n || '@people.example', now(), %s, 'en'
-from generate_series(0, %s - 1) as n
-"""
+from tests.support.aged import user_id
 
 
 @dataclass(frozen=True)
@@ -37,21 +27,8 @@ class Accounts:
         return str(self.signing.token(user_id(number), session_id))
 
 
-def user_id(number: int) -> str:
-    """Return the id of a person's account."""
-    return f"{PERSON}{number:012x}"
-
-
-def credentials(number: int) -> dict[str, str]:
-    """Return the body of a person's request to `/auth/sign-in`."""
-    return {"email": f"{number}@people.example", "password": PASSWORD, "device": DEVICE}
-
-
-async def sign_in_all(server: OneServer, db: psycopg.Connection, people: int) -> Accounts:
-    """Create the accounts if necessary, and replace the contents of Redis with their sessions."""
-    if not db.execute("select 1 from core.users where user_id = %s", [user_id(0)]).fetchall():
-        db.execute(_USERS, [await Passwords().hash(PASSWORD), people])
-        db.execute("vacuum analyze core.users")
+async def sign_in_all(server: OneServer, people: int) -> Accounts:
+    """Replace the contents of Redis with a session for each person."""
     secret = settings().session_secret
     assert secret is not None
     with server.profile.redis[0].connect(logins.password("redis_password")) as redis:

@@ -24,7 +24,7 @@ where case when toplevel then query !~ 'core\.call(_once)?\(|read_with_poll|wait
     else query ~ '/\*action=' end
 """
 _FUNCTION = re.compile(r"\b(?:api|auth|live|ops|pgmq|routing|tasks|tiles|core)\.\w+")
-_SHOWN = 25
+_SHOWN = 60
 
 
 @dataclass(frozen=True)

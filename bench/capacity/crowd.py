@@ -18,13 +18,16 @@ from typing import Any
 import orjson
 from picows import WSError, ws_connect
 
-from bench.capacity.accounts import Accounts, credentials
+from bench.capacity.accounts import Accounts
 from bench.capacity.client import LOST, TLS, Client, Record, Response
 from bench.capacity.forecast import SOS_A_SECOND, TILES_A_SECOND, Mix
 from bench.capacity.people import Person, Walk, Watcher
 from bench.capacity.ways import Way
+from bench.harness import year
 from bench.harness.calls import CONSOLE_OPTIONS, tile_at
+from bench.sessions import DEVICE
 from common.security.signing_keys import TOKEN_LIFETIME
+from tests.support.aged import credentials
 
 _POST = (
     b"POST %b HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
@@ -67,8 +70,14 @@ class Crowd:
         """The number of positions that the server has acknowledged."""
         self.alerts: dict[str, float] = {}
         """Maps the id of each acknowledged SOS to the Unix time at which it was scheduled."""
+        self.pressed = 0
+        """The number of SOS calls, whether acknowledged or not."""
         self._port, self._mix, self._ways, self._accounts = port, mix, ways, accounts
-        self._numbers = itertools.count(random.randrange(len(accounts.refresh_tokens)))
+        people = len(accounts.refresh_tokens)
+        self._numbers, self._callers = (
+            itertools.cycle(random.sample(group, len(group)))
+            for group in (year.walkers(people), year.callers(people))
+        )
         self._walks: list[Walk] = []
         self._walkers: set[int] = set()
         self._phones: Counter[Client] = Counter()
@@ -187,7 +196,8 @@ class Crowd:
 
     async def _sign_in(self, due: float) -> None:
         person = self._new_person()
-        await self._call("sign-in", "/auth/sign-in", person, credentials(person.number), due)
+        body = credentials(person.number) | {"device": DEVICE}
+        await self._call("sign-in", "/auth/sign-in", person, body, due)
         person.client.close()
 
     async def _write(self, name: str, walk: Walk, **arguments: Any) -> Response:
@@ -202,8 +212,7 @@ class Crowd:
 
     def _new_person(self) -> Person:
         """Return the next person in turn who is not walking."""
-        people = len(self._accounts.refresh_tokens)
-        while (number := next(self._numbers) % people) in self._walkers:
+        while (number := next(self._numbers)) in self._walkers:
             pass
         return Person(number, self._port)
 
@@ -342,15 +351,22 @@ class Crowd:
         response = await walk.person.client.send(_TILE % (x, y, walk.person.headers))
         self.record.add("tile", due, response)
 
-    async def _sos(self, due: float) -> None:
-        """Call for help as somebody who has not called before, and end the alert soon after."""
-        person = self._new_person()
+    async def call_for_help(self, person: Person, due: float) -> str | None:
+        """Send an SOS, and return the id of its alert, or None if the call failed."""
         person.use_token(self._accounts.access_token(person.number))
         alert_id, pressed = self._new_id(), time.time() - (time.monotonic() - due)
         lon, lat = random.choice(self._walks).place(due)
         body = {"alert_id": alert_id, "lon": lon, "lat": lat}
-        if (await self._call("sos", "raise_sos", person, body, due)).status == 200:
-            self.alerts[alert_id] = pressed
+        self.pressed += 1
+        if (await self._call("sos", "raise_sos", person, body, due)).status != 200:
+            return None
+        self.alerts[alert_id] = pressed
+        return alert_id
+
+    async def _sos(self, due: float) -> None:
+        """Call for help as somebody who has not called before, and end the alert soon after."""
+        person = Person(next(self._callers), self._port)
+        if alert_id := await self.call_for_help(person, due):
             await asyncio.sleep(_ALERT_S)
             await self._call("end of alert", "resolve_alert", person, {"alert_id": alert_id})
         person.client.close()

@@ -4,6 +4,7 @@
 """
 
 import json
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
@@ -22,7 +23,7 @@ The scenario has only a few per hour, which would give too few samples for a per
 """
 TILES_A_SECOND = 1.0
 """The rate of tile requests that miss the gateway's cache. The planner does not forecast it."""
-_MESSAGES_AN_SOS = 2
+MESSAGES_A_SECOND = 2 * SOS_A_SECOND
 """Each SOS sends two text messages to the caller's only contact: the alert and its end."""
 _USERS = range(10_000, 500_001, 10_000)
 _PARTS = {
@@ -52,20 +53,22 @@ class Mix:
     sign_ins_a_walk: float
 
 
+def planned(known: model.Model, users: float, given: Mapping[str, float]) -> Mapping[str, float]:
+    """Return the planner's likeliest values for the scenario, with the `given` inputs."""
+    fixed = {name: model.Range(value, value, value) for name, value in given.items()}
+    return model.likeliest(known, users, known.scenarios[SCENARIO], known.providers[0], fixed)
+
+
 def write(conninfo: str) -> None:
     """Write forecast.json, using the likeliest value of each planner input in this database."""
     known = model.read(conninfo)
-    scenario, provider = known.scenarios[SCENARIO], known.providers[0]
-    messages = SOS_A_SECOND * _MESSAGES_AN_SOS
     cores: dict[str, list[float]] = {part: [] for part in _PARTS}
-    uncorrected = []
     for users in _USERS:
-        values = model.likeliest(known, users, scenario, provider)
+        values = planned(known, users, {})
         added = {
-            "primary": messages * values["primary_us_a_message"] / 1e6,
-            "worker": messages * values["worker_ms_a_message"] / 1e3,
+            "primary": MESSAGES_A_SECOND * values["primary_us_a_message"] / 1e6,
+            "worker": MESSAGES_A_SECOND * values["worker_ms_a_message"] / 1e3,
         }
-        uncorrected.append(round(values["all_parts_cores"], 4))
         # The planner corrects only the total for a busy server, so scale all parts alike.
         scale = values["one_server_cores"] / values["all_parts_cores"]
         for part, names in _PARTS.items():
@@ -78,11 +81,7 @@ def write(conninfo: str) -> None:
         values["read_calls"] / values["walks_second"],
         values["sign_ins"] / values["walks_second"],
     )
-    # With free calls on a busy server, only the CPU that the planner never corrects remains.
-    free = {"busy_cost_share": model.Range(0, 0, 0)}
-    light = model.likeliest(known, _USERS[-1], scenario, provider, free)["one_server_cores"]
     head = {"commit": commit(), "scenario": SCENARIO, "mix": asdict(mix), "users": list(_USERS)}
-    head |= {"probes": round(sum(added.values()), 4), "light": light, "uncorrected": uncorrected}
     lines = [f"  {json.dumps(key)}: {json.dumps(value)}" for key, value in (head | cores).items()]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n")
 
@@ -96,14 +95,6 @@ def cores(users: float) -> dict[str, float]:
     """Return the forecast CPU of each part of the server, in cores."""
     found = _read()
     return {part: float(np.interp(users, found["users"], found[part])) for part in _PARTS}
-
-
-def busy_cost_share(users: float, used_cores: float) -> float:
-    """Return the value of that planner input with which the forecast would have been exact."""
-    found = _read()
-    uncorrected = np.interp(users, found["users"], found["uncorrected"])
-    busy = used_cores - found["probes"] - found["light"]
-    return float(busy / (uncorrected - found["light"]))
 
 
 def _read() -> Any:

@@ -11,15 +11,13 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Any
 
 from bench.capacity import attribution, search
-from bench.capacity.data import CITY
+from bench.capacity.data import CITY, expire_oldest_day
 from bench.capacity.session import Session, Step
 from bench.capacity.ways import ways
 from bench.harness.crimes import CRIME_COLUMNS
-
-Measured = dict[str, Any]
+from bench.harness.measured import Measured
 
 STEP_USERS = 100_000
 HOLD_SHARE = 0.7
@@ -72,6 +70,7 @@ async def one_step(session: Session, users: int, seconds: float) -> Measured:
     step = await _shown(session, seconds)
     after = await asyncio.to_thread(attribution.read, session.db)
     return {
+        "data": asdict(session.contents),
         "steps": [asdict(step)],
         **attribution.between(before, after, step.seconds, step.cores["primary"]),
         "losses": asdict(await session.losses()),
@@ -84,6 +83,7 @@ async def hold(session: Session, most_users: int, minutes: float) -> Measured:
     The hold lasts longer than `minutes` if these jobs have not ended by then.
     """
     crimes = _crime_file(session)
+    expire_oldest_day(session.db)
     await session.load(round(HOLD_SHARE * most_users))
     steps: list[Step] = []
     memory, jobs = [], None

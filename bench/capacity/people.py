@@ -8,9 +8,9 @@ from typing import Any
 import orjson
 from picows import WSFrame, WSListener, WSMsgType, WSTransport
 
-from bench.capacity.accounts import user_id
 from bench.capacity.client import LOST, Client, Record, Response
 from bench.capacity.ways import Way
+from tests.support.aged import user_id
 
 _WALKED = 0.85
 """The fraction of its route that a walk covers.

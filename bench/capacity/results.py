@@ -1,6 +1,5 @@
-"""Turn the stored measurements of the parts into `result.json` and a plot."""
+"""Turn the stored measurements of the parts into `result.json` and the plots."""
 
-import json
 import statistics
 from dataclasses import replace
 from functools import partial
@@ -10,54 +9,40 @@ from typing import Any
 from matplotlib.figure import Figure
 
 from bench import report
-from bench.capacity.parts import Measured
+from bench.capacity import night_results
 from bench.capacity.session import SOS_P99_MS
+from bench.harness.measured import Measured, load
 from bench.report import Result
 
-HERE = Path(__file__).parent
-_MEASURED = HERE / "measured"
 _KINDS = {"sos": "SOS", "position": "positions", "search": "searches", "read": "other reads"}
 
 
-def save(part: str, measured: Measured, origin: Measured) -> None:
-    """Write a part's measurements to a JSON file, with each load step on its own line."""
-    lines = []
-    for key, value in (origin | measured).items():
-        text = json.dumps(value)
-        if isinstance(value, list):
-            text = "[\n    " + ",\n    ".join(map(json.dumps, value)) + "\n  ]"
-        lines.append(f'  "{key}": {text}')
-    _MEASURED.mkdir(exist_ok=True)
-    (_MEASURED / f"{part}.json").write_text("{\n" + ",\n".join(lines) + "\n}\n")
-
-
-def load(part: str) -> Measured | None:
-    """Return a part's stored measurements, or None if it has never run."""
-    path = _MEASURED / f"{part}.json"
-    return json.loads(path.read_text()) if path.exists() else None
-
-
-def publish() -> None:
+def publish(folder: Path) -> None:
     """Write the result of all parts that have run. Each figure keeps its own commit and date."""
     parts = {
         "limit": _of_limit,
         "busy_host/limit": partial(_of_other_machine, "busy host"),
         "slower_cpu/limit": partial(_of_other_machine, "slower CPU"),
-        "step": _of_step,
+        "step": partial(_of_step, folder),
         "hold": _of_hold,
         "overload": _of_overload,
+        "night": partial(_of_night, "night"),
+        "night_repeated": partial(_of_night, "repeated events"),
+        "plan": _of_plan,
     }
     results, entries = [], []
     for part, figures in parts.items():
-        if measured := load(part):
+        if measured := load(folder, part):
             origin = {key: measured[key] for key in ("commit", "commit_number", "machine", "date")}
             results += (found := figures(measured))
             entries += report.entries_of(found, origin)
     report.show(
         "Users on one server, in the busiest hour of New Year's Eve (made-up data)", results
     )
-    report.save(HERE, entries)
-    _plot()
+    report.save(folder, entries)
+    _plot(folder)
+    if night := load(folder, "night"):
+        night_results.plot(night, folder / "night.png")
 
 
 def _of_limit(measured: Measured) -> list[Result]:
@@ -89,11 +74,13 @@ def _of_limit(measured: Measured) -> list[Result]:
     ]
 
 
-def _of_step(measured: Measured) -> list[Result]:
+def _of_step(folder: Path, measured: Measured) -> list[Result]:
     [step] = measured["steps"]
     name, cores = f"step of {step['users']:,} users", step["cores"]["primary"]
     cpu = Result(f"{name}: CPU of PostgreSQL", cores, "cores")
-    if (baseline := load("baseline/step")) and baseline["machine"] == measured["machine"]:
+    if (baseline := load(folder, "baseline/step")) and all(
+        baseline.get(key) == measured.get(key) for key in ("machine", "data")
+    ):
         [theirs] = baseline["steps"]
         if theirs["users"] == step["users"]:
             ratio = cores / theirs["cores"]["primary"]
@@ -164,6 +151,16 @@ def _of_overload(measured: Measured) -> list[Result]:
     return results + _of_losses("overload", measured["losses"])
 
 
+def _of_night(name: str, measured: Measured) -> list[Result]:
+    verdicts = night_results.verdicts(measured)
+    named = [replace(each, measure=f"{name}: {each.measure}") for each in verdicts]
+    return named + _of_losses(name, measured["losses"])
+
+
+def _of_plan(measured: Measured) -> list[Result]:
+    return [Result(**error) for error in measured["errors"]]
+
+
 def _of_losses(part: str, losses: dict[str, float]) -> list[Result]:
     return [
         *(
@@ -187,11 +184,11 @@ def _failed(step: dict[str, Any], kind: str = "") -> int:
     return sum(count for reason, count in step["failures"].items() if reason.startswith(kind))
 
 
-def _plot() -> None:
+def _plot(folder: Path) -> None:
     """Draw the p99 of each kind of call against the number of users."""
     figure = Figure(figsize=(8, 4.5), layout="constrained")
     axes = figure.subplots()
-    if measured := load("limit"):
+    if measured := load(folder, "limit"):
         steps = measured["steps"]
         users = [step["users"] / 1000 for step in steps]
         for nth, (kind, label) in enumerate(_KINDS.items()):
@@ -205,4 +202,4 @@ def _plot() -> None:
     axes.yaxis.set_major_formatter("{x:g}")
     axes.set_title("One server in the busiest hour of New Year's Eve (made-up city and people)")
     figure.legend(loc="outside right center", fontsize="small", frameon=False)
-    figure.savefig(HERE / "latency.png", dpi=110)
+    figure.savefig(folder / "latency.png", dpi=110)

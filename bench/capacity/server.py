@@ -18,28 +18,12 @@ from common.system.paths import REPOSITORY
 from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
 from ops.plan import usage
-from ops.servers import postgres
 from tests.fixtures.stand_ins import StandIns
 from tests.support.certificates import write_certificate
 from tests.support.ports import free_port
 
 FOLDER = Path("/var/tmp/saferoute-capacity")
 _ISOLATED = "CAPACITY_ISOLATED_PID"
-_LOADING = {
-    # At this level, PostgreSQL writes no WAL for rows that are inserted into a table that the same
-    # transaction has truncated.
-    "wal_level": "minimal",
-    "max_wal_senders": "0",
-    "archive_mode": "off",
-    "fsync": "off",
-    "full_page_writes": "off",
-    "autovacuum": "off",
-    "max_wal_size": "4GB",
-    "shared_buffers": "2GB",
-    "work_mem": "512MB",
-    "maintenance_work_mem": "512MB",
-}
-"""PostgreSQL's settings while the data is loaded. Measurements use the product's settings."""
 
 
 def isolate() -> None:
@@ -118,17 +102,6 @@ class OneServer:
         finally:
             self.saferoute("stack", "down")
         settings.cache_clear()
-
-    @contextmanager
-    def loading(self) -> Iterator[None]:
-        """Run PostgreSQL alone, with settings for loading data quickly."""
-        server = self.profile.primary.server
-        options = " ".join(f"-c {name}={value}" for name, value in _LOADING.items())
-        postgres.run("pg_ctl", "-D", server.data, "-l", server.log, "-o", options, "-w", "start")
-        try:
-            yield
-        finally:
-            server.stop()
 
     @contextmanager
     def running(self) -> Iterator["subprocess.Popen[bytes]"]:

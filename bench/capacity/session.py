@@ -3,10 +3,12 @@
 import asyncio
 import contextlib
 import gc
+import re
 import time
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import Any
 
 import httpx
@@ -21,6 +23,7 @@ from bench.capacity.client import Record
 from bench.capacity.crowd import Crowd
 from bench.capacity.server import OneServer
 from bench.capacity.ways import ways
+from bench.harness import year
 from bench.harness.processes import allow_open_files
 from ops.deployment.local import route_engine
 from ops.plan import usage
@@ -35,7 +38,7 @@ _SWEEP_S = 15
 _SPREAD_SWEEPS = f"""
 update core.watches set next_look_at = now() + random() * interval '{_SWEEP_S} s'
 where journey_id in (
-    select journey_id from core.watches where state <> 'ended' for update skip locked
+    select journey_id from core.watches where next_look_at is not null for update skip locked
 )
 """
 # The calls with which an app begins a walk, made for many people in one statement.
@@ -51,18 +54,6 @@ from json_to_recordset(%s) as w (
     user_id uuid, journey_id uuid, route text,
     from_lon float8, from_lat float8, to_lon float8, to_lat float8
 )
-"""
-_END_WATCHES = """
-update core.watches set state = 'ended', ended_at = now(), next_look_at = null, is_alarm_due = false
-where state <> 'ended'
-"""
-_END_ALL = f"""
-select set_config('request.jwt.claims', json_build_object('sub', user_id)::text, true),
-    api.resolve_alert(alert_id)
-from core.alerts
-where state in ('active', 'acknowledged');
-{_END_WATCHES};
-update core.journeys set ended_at = now() where ended_at is null;
 """
 # A server that has run for a day has these tables and indexes in memory, and one that has just
 # started does not. No call of the crowd reads the positions of earlier days.
@@ -100,6 +91,7 @@ class Calls:
     """Calls that got 503 with Retry-After."""
     refused_p50_ms: float | None
     refused_p99_ms: float | None
+    slowest_ms: float | None
 
 
 @dataclass(frozen=True)
@@ -172,6 +164,7 @@ class Session:
     server: OneServer
     contents: data.Contents
     db: psycopg.Connection
+    people: accounts.Accounts
     crowd: Crowd
     programs: Mapping[int, str]
     provider: psutil.Process
@@ -188,6 +181,7 @@ class Session:
         gc.freeze()
         self.crowd.is_paused = False
         await asyncio.sleep(_WARM_UP_S)
+        self.crowd.record = Record()
 
     async def resize(self, users: int) -> None:
         """Change the number of users without pausing the crowd.
@@ -207,17 +201,19 @@ class Session:
 
             surplus = await self.crowd.resize(users, start)
             async with pool.connection() as db:
-                await db.execute(f"{_END_WATCHES} and journey_id = any(%s::uuid[])", [surplus])
+                await db.execute(f"{year.END_WATCHES} and journey_id = any(%s::uuid[])", [surplus])
+        self.crowd.record = Record()
 
     async def measure(self, seconds: float, *, until_failure: bool = False) -> Step:
         """Measure the server under the current load for `seconds`.
 
         With `until_failure`, stop early if a call has failed, because the step cannot pass then.
+        Calls that ended since the last step at this load count too, so that none escapes.
         """
         gc.freeze()
         before, began = await asyncio.to_thread(self._cpu_s), time.monotonic()
         since = datetime.now(UTC)
-        record = self.crowd.record = Record()
+        record = self.crowd.record
         if self.crowd.watchers >= 0.99 * self.crowd.most_watchers:
             record.failures["generator: `ulimit -Hn` is too low for all watchers"] += 1
         while (left := began + seconds - time.monotonic()) > 0:
@@ -238,21 +234,24 @@ class Session:
             max(record.overdue_s, default=None),
         )
 
-    def memory_mb(self) -> dict[str, float]:
-        """Return the memory (proportional set size) of each component of the server, in MB."""
+    def memory_mb(self, field: str = "Pss") -> dict[str, float]:
+        """Return a field of /proc/PID/smaps_rollup for each component of the server, in MB."""
         found = dict.fromkeys(self.programs.values(), 0.0)
         for pid, part in self.programs.items():
+            if not psutil.pid_exists(pid):
+                continue
             root = psutil.Process(pid)
             for process in (root, *root.children(recursive=True)):
-                with contextlib.suppress(psutil.NoSuchProcess):
-                    found[part] += process.memory_full_info().pss / 1e6
+                with contextlib.suppress(OSError):  # The process has ended.
+                    text = Path(f"/proc/{process.pid}/smaps_rollup").read_text()
+                    found[part] += sum(map(int, re.findall(rf"\n{field}: +(\d+)", text))) * 1.024e-3
         return {part: round(size, 1) for part, size in found.items()}
 
     async def losses(self) -> Losses:
         """Check that every acknowledged position was stored, and every acknowledged alert was sent.
 
         This first pauses the crowd and lets the queues drain. The counts cover the whole session so
-        far.
+        far, unless a part has cleared the crowd's.
         """
         crowd = self.crowd
         crowd.is_paused = True
@@ -261,7 +260,9 @@ class Session:
         [[stored]] = self.db.execute(_STORED, ids).fetchall()
         alert_of = dict(self.db.execute(_TEXTS, [list(crowd.alerts)]).fetchall())
         texted: dict[str, float] = {}
-        for text in httpx.get(f"{self.server.provider_url}/records?service=sms").json():
+        for text in httpx.get(
+            f"{self.server.provider_url}/records?service=sms", timeout=120
+        ).json():
             if alert := alert_of.get(text["key"]):
                 texted.setdefault(alert, text["at"] - crowd.alerts[alert])
         p50, p99 = np.percentile(list(texted.values()), [50, 99]) * 1000
@@ -294,9 +295,9 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
     assert contents is not None, "the data has not been built"
     allow_open_files()
     with server.running() as provider, server.connect() as db:
-        db.execute(_END_ALL)  # End any walks and alerts that a killed run has left open.
-        data.renew(server)
-        people = await accounts.sign_in_all(server, db, contents.users)
+        db.execute(year.END_ALL)  # End any walks and alerts that a killed run has left open.
+        server.saferoute("refresh-risk")  # A killed run may have left crimes uncounted.
+        people = await accounts.sign_in_all(server, contents.users)
         for _ in range(10):  # Each wait gives up after 30 s, and a million links can take longer.
             route_engine.wait_for_streets(server.profile)
         crowd = Crowd(server.port, forecast.mix(), ways(server), people)
@@ -304,10 +305,12 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
         try:
             async with crowd:
                 programs = usage.roots(server.profile)
-                yield Session(server, contents, db, crowd, programs, psutil.Process(provider.pid))
+                yield Session(
+                    server, contents, db, people, crowd, programs, psutil.Process(provider.pid)
+                )
         finally:
             scraping.cancel()
-            db.execute(_END_ALL)
+            db.execute(year.END_ALL)
 
 
 def _calls(record: Record, kind: str) -> Calls:
@@ -320,4 +323,5 @@ def _calls(record: Record, kind: str) -> Calls:
     return Calls(
         *(len(answered), percentile(answered, 50), percentile(answered, 99)),
         *(len(refused), percentile(refused, 50), percentile(refused, 99)),
+        percentile(answered, 100),
     )

@@ -3,7 +3,7 @@
 import json
 import secrets
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
@@ -68,7 +68,9 @@ class BenchServer:
 
 
 @contextmanager
-def bench_server(options: Mapping[str, str] | None = None) -> Iterator[BenchServer]:
+def bench_server(
+    options: Mapping[str, str] | None = None, install: Callable[[str], object] = sources.install
+) -> Iterator[BenchServer]:
     """Start a primary with the schema installed, and remove it afterwards.
 
     `options` override the product's settings, so a benchmark's README must name them.
@@ -80,7 +82,7 @@ def bench_server(options: Mapping[str, str] | None = None) -> Iterator[BenchServ
         server.start()
         try:
             sources.create_database(bench.conninfo(dbname="postgres"), "saferoute")
-            sources.install(bench.conninfo())
+            install(bench.conninfo())
             sources.set_passwords(bench.conninfo(), dict.fromkeys(_ROLES, bench.password))
             yield bench
         finally:

@@ -4,13 +4,15 @@ import json
 import math
 import random
 import uuid
-from collections.abc import Mapping
+from collections import deque
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 import psycopg
 import shapely
 
 from bench.harness.cities import load_demo_map
+from bench.harness.postgres import one
 
 Rates = Mapping[str, float]
 """The planner's inputs and quantities, by name."""
@@ -20,6 +22,11 @@ _ROUTES = 300
 _SPREAD = 0.15
 """Routes begin up to this many degrees from the middle of the demo city."""
 
+_SKIP_TRIGGERS = "set session_replication_role = replica"
+_CHANGED = """
+select 'core.journeys, core.watches, ' || period from core.periods('core.journey_points')
+where lower_bound = current_date
+"""
 _MIDDLE = "select st_x(c), st_y(c) from core.cities, st_centroid(walkable_bounds) as c"
 _REGIONS = """
 insert into core.regions (prefix, label)
@@ -108,16 +115,39 @@ class Walk:
     step: int
 
 
-class Town:
-    """Fills the database, and hands out people and walks."""
+def load_city(conninfo: str, days: int) -> None:
+    """Import the demo city, and create the partitions of its surroundings for this many days."""
+    load_demo_map(conninfo)
+    with psycopg.connect(conninfo, autocommit=True) as db:
+        db.execute("set role saferoute_owner")
+        db.execute(_REGIONS, [_SPREAD])
+        for day in range(-days, 2):
+            db.execute(_DAY, [day])
 
-    def __init__(self, conninfo: str, rates: Rates) -> None:
+
+def _settle_newcomers(conninfo: str, rates: Rates) -> list[str]:
+    people = round(rates["users"] * rates["daily_share"])
+    load_city(conninfo, round(rates["retention_days"]))
+    with psycopg.connect(conninfo, autocommit=True) as db:
+        db.execute(_SKIP_TRIGGERS)
+        db.execute(_PEOPLE, [people])
+    return [f"{_PERSON}{number:012x}" for number in range(people)]
+
+
+class Town:
+    """Stores the walks that are in progress, and hands out new ones."""
+
+    def __init__(self, conninfo: str, rates: Rates, people: Sequence[str] = ()) -> None:
+        """Draw the walkers from `people`.
+
+        Without any, load the city and new accounts into an empty database. The bill does that,
+        because it compares with commits that have no aged database.
+        """
         self.rates = rates
         self.apart_s = 60 / rates["positions_a_minute"]
         self.steps = round(rates["walk_minutes"] * rates["positions_a_minute"])
-        people = round(rates["users"] * rates["daily_share"])
-        self._people = random.sample(range(people), people)
-        load_demo_map(conninfo)
+        walkers = people or _settle_newcomers(conninfo, rates)
+        self._people = deque(random.sample(walkers, len(walkers)))
         with psycopg.connect(conninfo, autocommit=True, cursor_factory=psycopg.ClientCursor) as db:
             [self.middle] = db.execute(_MIDDLE).fetchall()
             self._routes = [self._new_route(number) for number in range(_ROUTES)]
@@ -125,18 +155,14 @@ class Town:
                 self.new_walk(random.randrange(self.steps)) for _ in range(round(rates["walking"]))
             ]
             """The walks that are in progress at the start."""
-            db.execute("set role saferoute_owner")
-            db.execute(_REGIONS, [_SPREAD])
-            for day in range(-round(rates["retention_days"]), 2):
-                db.execute(_DAY, [day])
-            db.execute("reset role; set session_replication_role = replica")  # Skip triggers.
-            db.execute(_PEOPLE, [people])
+            db.execute(_SKIP_TRIGGERS)
             self._store_walks(db)
-            db.execute("vacuum analyze")
+            db.execute(f"vacuum analyze {one(db, _CHANGED) if people else ''}")
 
     def new_person(self) -> str:
-        """Return the id of somebody who has neither walked nor called for help yet."""
-        return f"{_PERSON}{self._people.pop():012x}"
+        """Return the id of the person who has not walked for longest."""
+        self._people.rotate()
+        return self._people[0]
 
     def new_walk(self, step: int = 0) -> Walk:
         """Return a walk of a new person, without storing it."""

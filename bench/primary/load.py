@@ -6,7 +6,7 @@ import random
 import time
 import uuid
 from collections import Counter, defaultdict
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
 from datetime import UTC, datetime
 from typing import Any
 
@@ -41,38 +41,42 @@ Work = Coroutine[Any, Any, object]
 class Load:
     """Open arrivals: a call is sent when it is due, and its latency counts from then."""
 
-    def __init__(self, town: Town, processes: list[Backend], observer: asyncpg.Pool) -> None:
+    def __init__(
+        self, town: Town, callers: Iterator[str], processes: list[Backend], observer: asyncpg.Pool
+    ) -> None:
         self.latencies: defaultdict[str, list[float]] = defaultdict(list)
         self.failures: Counter[str] = Counter()
         self.positions = 0
         """The number of acknowledged positions."""
         self.acknowledged: defaultdict[str, list[str]] = defaultdict(list)
         """For each function, the walk or alert of every acknowledged call."""
-        self._town, self._observer = town, observer
+        self._town, self._callers, self._observer = town, callers, observer
+        self.is_stopped = False
         self._lane, *self._processes = processes
         self._a_post = round(town.rates["positions_a_post"])
         self._every_s = self._a_post * town.apart_s
         self._due: list[tuple[float, str, Walk, Caller]] = []
         self._tasks = asyncio.TaskGroup()
 
-    async def run(self, seconds: float) -> None:
-        """Send calls for this long, and wait for their responses."""
+    async def run(self) -> None:
+        """Send calls until `is_stopped` is set, and wait for their responses."""
         now = time.time()
-        end = now + seconds
         for walk in self._town.walks:
             self._schedule(now + random.uniform(0, self._every_s), walk, _caller(walk.user_id))
         async with self._tasks as tasks:
-            tasks.create_task(self._arrive(self._town.rates["walks_second"], self._begin, end))
-            tasks.create_task(self._arrive(SOS_A_SECOND, self._sos, end))
-            while (now := time.time()) < end:
+            tasks.create_task(self._arrive(self._town.rates["walks_second"], self._begin))
+            tasks.create_task(self._arrive(SOS_A_SECOND, self._sos))
+            while not self.is_stopped:
+                now = time.time()
                 while self._due and self._due[0][0] <= now:
                     due, _, walk, caller = heapq.heappop(self._due)
                     self._advance(due, walk, caller)
                 await asyncio.sleep(_TICK_S)
 
-    async def _arrive(self, rate: float, call: Callable[[float], Work], end: float) -> None:
+    async def _arrive(self, rate: float, call: Callable[[float], Work]) -> None:
         due = time.time()
-        while (due := due + random.expovariate(rate)) < end:
+        while not self.is_stopped:
+            due += random.expovariate(rate)
             if (left := due - time.time()) > 0:
                 await asyncio.sleep(left)
             self._tasks.create_task(call(due))
@@ -135,7 +139,7 @@ class Load:
 
     async def _sos(self, due: float) -> None:
         """Call for help in the demo city, end the alert, and send the receipts of both SMS."""
-        caller, ids = _caller(self._town.new_person()), {"alert_id": str(uuid.uuid4())}
+        caller, ids = _caller(next(self._callers)), {"alert_id": str(uuid.uuid4())}
         lon, lat = (degrees + random.uniform(-0.01, 0.01) for degrees in self._town.middle)
         if await self._call("raise_sos", caller, due, ids | {"lon": lon, "lat": lat}):
             await self._confirm(ids["alert_id"])

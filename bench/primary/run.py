@@ -1,79 +1,78 @@
-"""Measure the primary alone under the writes of New Year's Eve. See README.md."""
+"""Measure an aged primary alone under the writes of New Year's Eve. See README.md."""
 
 import argparse
-import asyncio
-import gc
-import time
-from collections import Counter
-from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager, contextmanager, suppress
+import json
+import os
+import pickle
+import shutil
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext, suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Any
 
-import asyncpg
-import psutil
-import uvloop
-
-from api.backend import Backend
-from api.shared.alarm_lane import LaneSettings
-from api.shared.metrics import GROUP_SIZES
-from bench.capacity.forecast import SCENARIO
-from bench.harness.figures import percentile
-from bench.harness.platform import stand_ins
+from bench.against import checked_out
+from bench.harness import year
+from bench.harness.measured import Measured, save
 from bench.harness.postgres import BenchServer, bench_server
-from bench.harness.processes import PYTHON, Process, started, temporary_folder
+from bench.harness.processes import PYTHON, saferoute, temporary_folder
 from bench.harness.servers import SECRET, settings_for
-from bench.primary.data import Rates, Town
-from bench.primary.load import Load
-from bench.report import Result, write_result
-from common.settings import Settings
+from bench.primary.data import load_city
+from bench.primary.step import Order
+from bench.report import Result, origin, show, write_result
+from common.system.paths import REPOSITORY
 from ops.database.backups import archiving
 from ops.database.backups.pgbackrest import Repository
-from ops.plan import model
 from ops.servers import private, sizing
-from ops.servers.waiting import wait
-from tests.support.ports import free_port
+from tests.support.aged.history import DAYS
 
-USERS, MINUTES = 1_000_000, 10
-WARM_UP_S = 60
-_CONNECTIONS = 6
-"""The pool of each API process, as on a public server with two cores."""
+GOAL, MINUTES = 700_000, 10
+_HISTORY = 350_000
+_POSITIONS_A_WALK = 2
+"""No call of this load reads the positions of earlier walks, which would take 55 GB."""
+_FIRST_USERS = 150_000
+_BUSY = 0.8
+"""The share of the cores that the long step aims to use. Latency rises steeply above it."""
+_ATTEMPTS = 4
+_OTHER_MIX = {"watched_share": 0.25, "positions_a_minute": 20, "writes_a_walk": 3}
+"""Half as many watched walks, which upload more often. The planner is not fitted to this."""
+_INSTALL = "from ops.database.schema.sources import install; install(input())"
 
-_SPREAD_CHECKS = """
-update core.watches set next_look_at = now() + interval '10 s' + random() * interval '15 s'
-where state <> 'ended'
-"""
-_POLLING = "select from pg_stat_activity where wait_event = 'PgSleep'"
-_SWEEP_DELAY = "select date_part('epoch', now() - min(next_look_at)) from core.watches"
-_POSITIONS = "select count(*) from core.journey_points"
-_COUNTERS = """
-select (pg_current_wal_lsn() - '0/0')::float8 as wal, archived_count, failed_count,
-    pg_stat_get_autovacuum_count('core.watches'::regclass) as vacuums
-from pg_stat_archiver
-"""
-_UNSENT = """
-select 2 * (select count(*) from core.alerts) - count(distinct (alert_id, kind))
-from core.alert_deliveries
-where channel = 'sms' and kind in ('alert', 'resolved') and sent_at is not null
-"""
-_STORED = {
-    "start_journey": "select journey_id from core.journeys",
-    "watch_journey": "select journey_id from core.watches",
-    "share_journey": "select journey_id from core.journey_shares",
-    "check_in": "select journey_id from core.watches where checked_in_at is not null",
-    "end_journey": "select journey_id from core.journeys where ended_at is not null",
-    "raise_sos": "select alert_id from core.alerts",
-    "resolve_alert": "select alert_id from core.alerts where state = 'resolved'",
-}
-"""For each function, the walks or alerts on which a call has had its effect."""
+
+def _run_in(checkout: Path, command: list[str], given: bytes) -> bytes:
+    """Return a command's output. If it is interrupted, end the workers that it has started too."""
+    with subprocess.Popen(
+        command,
+        cwd=checkout,
+        env=os.environ | {"PYTHONPATH": str(checkout)},
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        process_group=0,
+    ) as process:
+        try:
+            output, _ = process.communicate(given)
+        finally:
+            with suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)
+    if process.returncode:
+        raise subprocess.CalledProcessError(process.returncode, command)
+    return output
 
 
 @contextmanager
-def primary() -> Iterator[BenchServer]:
-    """Run a primary that is sized for this machine and archives its WAL with pgBackRest."""
+def primary(checkout: Path) -> Iterator[BenchServer]:
+    """Run a primary with this checkout's schema, sized for the machine, that archives its WAL."""
+
+    def install(conninfo: str) -> None:
+        _run_in(checkout, [sys.executable, "-c", _INSTALL], conninfo.encode())
+
     with temporary_folder() as folder:
         machine, config = sizing.this_machine(folder), archiving.configuration(folder)
         archiving.make_folders(folder)
-        with bench_server(machine.postgres() | archiving.options(config)) as server:
+        with bench_server(machine.postgres() | archiving.options(config), install) as server:
             paths = archiving.Paths(
                 config.with_name("repository"), config.with_name("lock"), server.server.data
             )
@@ -83,165 +82,133 @@ def primary() -> Iterator[BenchServer]:
             yield server
 
 
-def planned(server: BenchServer, users: int) -> Rates:
-    """Return the planner's likeliest values for the busiest hour of the scenario."""
-    known = model.read(server.conninfo())
-    return model.likeliest(known, users, known.scenarios[SCENARIO], known.providers[0])
-
-
-@contextmanager
-def workers(server: BenchServer) -> Iterator[None]:
-    """Run two alarm workers, the scheduler, and a stand-in for the SMS provider."""
-    with stand_ins() as providers:
-        settings = settings_for(server, worker_metrics_port=free_port()) | providers.settings
-        processes = [
-            Process([*PYTHON, "worker", name], settings, stdout=2)
-            for name in ("alarm", "alarm", "beat")
-        ]
-        with started(*processes), server.connect() as db:
-            wait(lambda: db.execute(_POLLING).rowcount >= 2, 120, "the workers did not start")
-            yield
-
-
-@asynccontextmanager
-async def api_processes(server: BenchServer, count: int) -> AsyncIterator[list[Backend]]:
-    """Open the pools of a lane for alarms, which comes first, and of `count` API processes."""
-    settings = {
-        "_env_file": None,
-        "database_hosts": f"127.0.0.1:{server.port}",
-        "database": "saferoute",
-        "authenticator_password": server.password,
-        "jwt_secret": SECRET,
-        "api_processes": count,
-        "database_connections": count * (_CONNECTIONS + 1) + 1,
-    }
-    processes = [Backend(kind(**settings)) for kind in [LaneSettings, *[Settings] * count]]
+def _fill(server: BenchServer, history: int) -> Measured:
+    server.server.stop()
     try:
-        for process in processes:
-            process.publications.publish_all = lambda _: None  # There is no Redis.
-            await process.servers.open()
-            await process.catalogue.reload()
-        yield processes
+        with year.loading(server.server), server.connect() as db:
+            db.execute("create extension if not exists pg_stat_statements")
+            load_city(server.conninfo(), DAYS)
+            return year.fill(server.conninfo(), history, _POSITIONS_A_WALK)
     finally:
-        for process in processes:
-            await process.servers.close()
+        server.server.start()
 
 
-async def measure(server: BenchServer, town: Town, seconds: float) -> list[Result]:
-    """Apply the load, and return the figures of the time after the warm-up."""
-    # The updates of sessions with other names are audited.
-    address = f"{server.url()}?application_name=saferoute+bench"
-    async with (
-        asyncpg.create_pool(address, min_size=2, max_size=2) as db,
-        api_processes(server, round(town.rates["api_processes"])) as processes,
-    ):
-        positions = await db.fetchval(_POSITIONS)
-        await db.execute("checkpoint")
-        await db.execute(_SPREAD_CHECKS)
-        load, delays = Load(town, processes, db), []
-        gc.disable()  # A collection would pause the generator, and count as latency.
-        with workers(server):
-            print("The load begins.", flush=True)
-            running = asyncio.create_task(load.run(WARM_UP_S + seconds))
-            await asyncio.sleep(WARM_UP_S)
-            load.latencies.clear()
-            load.failures.clear()
-            before = await _counters(server, db)
-            while time.monotonic() < before["seconds"] + seconds - 1 and not running.done():
-                delays.append(await db.fetchval(_SWEEP_DELAY))
-                await asyncio.sleep(0.45)  # This does not divide the sweep's period.
-            used = await _counters(server, db)
-            used.subtract(before)
-            await running
-        used["unsent"] = await db.fetchval(_UNSENT)
-        lost = max(positions + load.positions - await db.fetchval(_POSITIONS), 0)
-        for name, stored in _STORED.items():
-            missing = f"select unnest($1::uuid[]) except {stored}"
-            lost += len(await db.fetch(missing, load.acknowledged[name]))
-    for failure, count in load.failures.most_common(10):
-        print(f"{count} calls failed: {failure}")
-    return _results(town.rates, load, delays, lost, used)
+@dataclass(frozen=True)
+class Steps:
+    """Runs steps on the one filled server, and saves each at once."""
+
+    server: BenchServer
+    short: Order
+    folder: Path
+    origin: Measured
+
+    def run(self, name: str, checkout: Path = REPOSITORY, **changes: Any) -> Measured:
+        """Run the short step with these changes."""
+        order = replace(self.short, **changes)
+        with self.server.connect() as db:
+            db.execute(f"set application_name = 'saferoute bench'; {year.END_ALL}")
+        given = pickle.dumps((self.server, order))
+        step: Measured = json.loads(_run_in(checkout, [*PYTHON, "bench.primary.step"], given))
+        save(self.folder, name, step, self.origin)
+        verdict = "passed" if step["has_passed"] else f"FAILED {step['failures']}"
+        show(f"{name}: {order.users:,} users {verdict}", _figures(step))
+        return step
 
 
-async def _counters(server: BenchServer, db: asyncpg.Pool) -> Counter[str]:
-    """Read the running totals. CPU is in seconds, and PostgreSQL's includes pgBackRest."""
-    machine, generator = psutil.cpu_times(), time.process_time()
-    database, ours = _cpu_of_tree(server.postmaster), _cpu_of_tree(psutil.Process())
-    idle = machine.idle + machine.iowait
-    [sizes] = GROUP_SIZES.collect()
-    totals = {sample.name.rpartition("_")[2]: sample.value for sample in sizes.samples}
-    return Counter(
-        {
-            "seconds": time.monotonic(),
-            "uploads": totals["sum"],
-            "batches": totals["count"],
-            "CPU: PostgreSQL": database,
-            "CPU: generator": generator,
-            "CPU: workers and SMS stand-in": ours - generator,
-            "CPU: other processes and kernel": sum(machine[:7]) - idle - database - ours,
-            "CPU: stolen": machine.steal,
-            "CPU: idle": idle,
-            **await db.fetchrow(_COUNTERS),
-        }
-    )
+def _figures(step: Measured) -> list[Result]:
+    return [Result(**each) for each in step["results"]]
 
 
-def _cpu_of_tree(root: psutil.Process) -> float:
-    """Return the CPU seconds of a process and its descendants, including those that have ended."""
-    seconds = 0.0
-    for process in (root, *root.children(recursive=True)):
-        with suppress(psutil.NoSuchProcess):
-            seconds += sum(process.cpu_times()[:4])
-    return seconds
+def _upgrade(steps: Steps, old: Path) -> list[Result]:
+    """Run the phase pre under the old code's calls, and the phase post under the new code's."""
+    for folder in ("bench", "tests/support/aged"):
+        peers = shutil.ignore_patterns("node_modules")
+        shutil.copytree(REPOSITORY / folder, old / folder, ignore=peers, dirs_exist_ok=True)
+    results = []
+    for phase, checkout in (("pre", old), ("post", REPOSITORY)):
+        step = steps.run(f"migrate_{phase}", checkout, phase=phase, seconds=steps.short.seconds / 2)
+        done = step["migration"]
+        print(*done["output"], sep="\n")
+        if done["exit_code"]:  # The later steps still need the new schema.
+            settings = settings_for(steps.server, admin_password=steps.server.password)
+            saferoute(settings, "migrate", "--phase", phase)
+        figures = [
+            Result("time", done["seconds"], "s"),
+            Result("failed", int(done["exit_code"] != 0), "commands", goal="<= 0"),
+            *(each for each in _figures(step) if each.goal or each.measure == "SOS, slowest"),
+        ]
+        name = f"migrate --phase {phase} under {step['users']:,} users"
+        results += [replace(each, measure=f"{name}: {each.measure}") for each in figures]
+    return results
 
 
-def _results(
-    rates: Rates, load: Load, delays: list[float], lost: int, used: Counter[str]
-) -> list[Result]:
-    seconds, sos = used["seconds"], load.latencies["raise_sos"]
-    criteria = [
-        Result("SOS, p99", percentile(sos, 0.99) * 1000, "ms", goal="<= 250"),
-        Result("delay of the sweep, longest", max(delays), "s", goal="<= 5"),
-        Result("calls refused or failed", load.failures.total(), "calls", goal="<= 0"),
-        Result("acknowledged writes lost", lost, "writes", goal="<= 0"),
-        Result("SMS not sent by the end", used["unsent"], "messages", goal="<= 0"),
-        Result("failures to archive WAL", used["failed_count"], "attempts", goal="<= 0"),
-    ]
-    print("Passed." if all(each.reached for each in criteria) else "Failed.")
-    return [
-        Result("users whose writes were sent", rates["users"], "users", goal=f">= {USERS}"),
-        *criteria,
-        Result("duration", seconds, "s"),
-        Result("SOS calls", len(sos), "calls"),
-        Result("SOS, p50", percentile(sos, 0.5) * 1000, "ms"),
-        Result("SOS, slowest", max(sos) * 1000, "ms"),
-        Result("delay of the sweep, p50", percentile(delays, 0.5), "s"),
-        *(
-            Result(f"{name}, p99", percentile(took, 0.99) * 1000, "ms")
-            for name, took in sorted(load.latencies.items())
-            if took is not sos
-        ),
-        Result("API processes", rates["api_processes"], "processes"),
-        Result("uploads", used["uploads"] / seconds, "1/s"),
-        Result("mean batch", used["uploads"] / used["batches"], "uploads"),
-        Result("WAL", used["wal"] / seconds / 1e6, "MB/s"),
-        Result("WAL archived", used["archived_count"], "segments"),
-        Result("autovacuum of the watches", used["vacuums"], "runs"),
-        *(Result(name, used[name] / seconds, "cores") for name in used if name.startswith("CPU")),
-        Result("the planner's forecast for the primary", rates["primary_cores"], "cores"),
-    ]
+def _estimate(steps: Steps) -> int:
+    """Return the users that would keep the cores `_BUSY`, judging by two short steps."""
+    users, cores = steps.short.users, os.cpu_count() or 1
+    for number in (1, 2):
+        step = steps.run(f"probe_{number}", users=users)
+        busy = (cores - step["idle_cores"]) / len(os.sched_getaffinity(0))
+        users = _rounded(users * _BUSY / busy)
+    return users
+
+
+def _longest(steps: Steps, users: int, seconds: float, attempts: int) -> Measured:
+    """Run long steps, each with 15 % fewer users, and return the first that passes or the last."""
+    for number in range(1, attempts + 1):
+        warm_up_s = max(seconds / 10, steps.short.warm_up_s)
+        step = steps.run(f"long_{number}", users=users, seconds=seconds, warm_up_s=warm_up_s)
+        if step["has_passed"]:
+            break
+        users = _rounded(0.85 * users)
+    measured = steps.folder / "measured"
+    (measured / f"long_{number}.json").rename(measured / "long.json")
+    return step
+
+
+def _rounded(users: float) -> int:
+    return int(float(f"{users:.2g}"))
+
+
+def _arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--users", type=int, help="the load; by default, short steps choose it")
+    parser.add_argument("--minutes", type=float, default=MINUTES, help="a shorter run is a trial")
+    parser.add_argument("--history", type=int, default=_HISTORY, help="users whose year is stored")
+    parser.add_argument("--upgrade-from", metavar="COMMIT", help="first migrate under calls")
+    return parser.parse_args()
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--users", type=int, default=USERS)
-    parser.add_argument("--minutes", type=float, default=MINUTES, help="a shorter run is not saved")
-    given = parser.parse_args()
-    with primary() as server:
-        town = Town(server.conninfo(), planned(server, given.users))
-        results = uvloop.run(measure(server, town, given.minutes * 60))
-    title = "The primary on New Year's Eve"
-    write_result(Path(__file__).parent, title, results, is_try=given.minutes < MINUTES)
+    given, code = _arguments(), origin()
+    # Treat SIGTERM like Ctrl-C, so that the clean-up code removes the server.
+    signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
+    is_trial, seconds = given.minutes < MINUTES, 60 * given.minutes
+    folder = year.TRIAL_FOLDER / "bench/primary" if is_trial else Path(__file__).parent
+    short = Order(given.history, min(_FIRST_USERS, 5 * given.history), max(seconds / 15, 10))
+    with (
+        checked_out(given.upgrade_from) if given.upgrade_from else nullcontext(REPOSITORY) as first,
+        primary(first) as server,
+    ):
+        filled = _fill(server, given.history)
+        shutil.rmtree(folder / "measured", ignore_errors=True)
+        save(folder, "year", filled, code)
+        steps = Steps(server, short, folder, code)
+        upgrade = _upgrade(steps, first) if given.upgrade_from else []
+        steps.run("light", users=short.users // 10)
+        users = given.users or _estimate(steps)
+        step = _longest(steps, users, seconds, 1 if given.users else _ATTEMPTS)
+        results = [
+            Result("users whose writes were sent", step["users"], "users", goal=f">= {GOAL}"),
+            Result("users whose year is stored", given.history, "users"),
+            *_figures(step),
+            *upgrade,
+        ]
+        # The manual would quote the users of a failed step as the capacity.
+        write_result(folder, "The primary on New Year's Eve", results, not step["has_passed"])
+        fewer = _rounded(0.7 * step["users"])
+        steps.run("other_mix", users=fewer, seconds=2 * short.seconds, given=_OTHER_MIX)
+    if not step["has_passed"]:
+        sys.exit(f"No long step passed, so result.json is unchanged. See {folder / 'measured'}.")
 
 
 if __name__ == "__main__":

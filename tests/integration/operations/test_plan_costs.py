@@ -1,11 +1,14 @@
 """The capacity planner's deployment shapes, prices and limits."""
 
+import shutil
 from datetime import UTC, datetime
 
 import phonenumbers
 import pytest
 
+from bench.capacity import planner
 from common.settings import Settings
+from common.system.paths import REPOSITORY
 from ops.plan import model
 from ops.plan.model import likeliest
 from ops.plan.model_prices import with_listed_prices
@@ -137,3 +140,26 @@ def test_stored_model_prices_follow_their_dates_unless_an_operator_has_set_them(
     db.execute("update core.plan_prices set source = 'contract' where item = 'ai_strong_output'")
     own = dict(db.execute(query, ["2100-01-01"]).fetchall())
     assert (own["ai_strong_input"], own["ai_strong_output"]) == (0.5, 3.75)
+
+
+def test_walks_and_accounts_need_disk_and_backups_even_without_positions(known):
+    given = {"positions_a_minute": model.Range(0, 0, 0)}
+    few, many = (likeliest(known, n, known.scenarios["storm"], "aws", given) for n in (1e3, 1e6))
+    assert many["storage_gb"] > few["storage_gb"] + 20
+    assert many["backup_gb"] > few["backup_gb"] + 20
+
+
+def test_a_benchmarks_costs_reach_new_and_old_databases_but_spare_an_operators(shared_db, tmp_path):
+    for folder in (planner.SCHEMA, "migrations"):
+        shutil.copytree(REPOSITORY / folder, tmp_path / folder)
+    costs = {"bytes_a_user": 12345.6, "primary_us_a_write": 0.5}
+    migration = planner.write_costs(tmp_path, costs, dict.fromkeys(costs, "a run"), "2031-01-02")
+    fitted = "select low, likely, high from core.plan_inputs where source = 'a run' order by name"
+
+    shared_db.execute("update core.plan_inputs set likely = high where name = 'primary_us_a_write'")
+    shared_db.execute(migration.read_text())
+    assert shared_db.execute(fitted).fetchall() == [(6170, 12300, 24700)]
+
+    shared_db.execute("delete from core.plan_inputs where name = any(%s)", [list(costs)])
+    shared_db.execute((tmp_path / planner.SCHEMA / "450_plan_inputs.sql").read_text())
+    assert shared_db.execute(fitted).fetchall() == [(6170, 12300, 24700), (0.25, 0.5, 1)]

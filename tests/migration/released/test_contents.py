@@ -30,6 +30,7 @@ RENEWED = {
     "core.installed_replies",
     "core.message_templates",
     "core.numbering_plans",
+    "core.plan_evidence",
     "core.plan_inputs",
     "core.plan_prices",
     "core.plan_quantities",

@@ -1,11 +1,10 @@
-"""The capacity benchmark's search for the limit, and how its result reaches the planner."""
+"""The capacity benchmark's search for the limit, and its verdicts on the long night."""
 
 import asyncio
-import shutil
 
 import pytest
 
-from bench.capacity import forecast, planner, search
+from bench.capacity import night_results, search
 
 
 @pytest.mark.parametrize(
@@ -27,13 +26,34 @@ def test_the_limit_lies_below_every_failure_and_no_step_is_repeated(first, passi
     assert (asyncio.run(search.find_limit(passes, first, 10)), seen) == (limit, tried)
 
 
-def test_the_planner_gets_the_measured_load_and_the_fitted_cost(tmp_path):
-    for file in planner.SCHEMA.glob("*_plan_*.sql"):
-        shutil.copy(file, tmp_path)
-    step = {"users": 400_000, "cores": {"api": 0.5, "primary": 1.0}}
-    planner.feed({"limit": 400_000, "steps": [step], "date": "2031-01-02"}, tmp_path)
-    text = "".join(file.read_text() for file in tmp_path.iterdir())
-    [row] = [line for line in text.splitlines() if line.startswith("('busy_cost_share'")]
-    assert row.split(", ")[2] == f"{forecast.busy_cost_share(400_000, 1.5):.2f}"
-    assert row.endswith("at 400,000 users on two cores', '2031-01-02', false),")
-    assert text.count("'positions', 2010, 'bench/capacity'") == 2
+def step(minute: int, sos_ms: float = 90) -> dict[str, object]:
+    return {
+        **{key: {"api": 1} for key in ("cores", "memory_mb", "private_mb")},
+        "calls": {"sos": {"answered": 120, "slowest_ms": sos_ms}},
+        "users": 1000,
+        "until_s": 60 * minute,
+        "failures": {},
+        "checkpoint": minute // 2,
+        "autovacuums": minute,
+        "oldest_snapshot_s": 0,
+    }
+
+
+@pytest.mark.parametrize(
+    ("change", "missed"),
+    [
+        ({}, []),
+        ({"steps": [step(1), step(2, sos_ms=1001), step(3)]}, ["slowest SOS"]),
+        ({"last_sos_ms": 1001}, ["slowest SOS"]),
+        ({"sos_failed": 1}, ["SOS calls refused or failed"]),
+        ({"steps": [step(1), step(2) | {"cores": {"api": 1.3}}]}, ["CPU, last sixth"]),
+        ({"steps": [step(2), step(3)]}, ["checkpoints"]),
+        ({"events": {"backup": {"from_s": 1, "until_s": 2, "error": ""}}}, ["events that failed"]),
+    ],
+)
+def test_one_fault_is_enough_to_fail_the_night(
+    change: dict[str, object], missed: list[str]
+) -> None:
+    night = {"steps": [step(1), step(2)], "quiet_steps": 1, "events": {}, "ended": []}
+    verdicts = night_results.verdicts(night | {"last_sos_ms": 0, "sos_failed": 0} | change)
+    assert [each.measure for each in verdicts if each.reached is False] == missed
