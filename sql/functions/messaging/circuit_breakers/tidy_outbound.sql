@@ -25,10 +25,21 @@ begin
         select o.call_id from core.outbound_calls as o where o.ends_by < now() limit p_limit for update skip locked
     );
     get diagnostics v_count = row_count;
+    v_removed := v_removed + v_count;
+    delete from core.taken_replies as r
+    where r.ctid = any(array(
+        select o.ctid from core.taken_replies as o
+        -- A poll that has fallen behind would process a forgotten reply again.
+        where o.taken_at < now() - interval '1 day' and not exists (
+            select from core.reply_looks as l where l.provider = o.provider and l.seen_until <= o.taken_at + interval '1 day'
+        )
+        order by o.taken_at limit p_limit for update skip locked
+    ));
+    get diagnostics v_count = row_count;
     return v_removed + v_count;
 end
 $$;
 
 comment on function core.tidy_outbound(integer) is
-'Deletes up to p_limit rows of each kind: services that have not failed for a week, rate-limiter state older than two days, and calls whose process has died. Returns the number of deleted rows.';
+'Deletes up to p_limit rows of each kind: services that have not failed for a week, rate-limiter state older than two days, calls whose process has died, and the ids of replies after a day. Returns the number of deleted rows.';
 grant execute on function core.tidy_outbound(integer) to saferoute_tasks;

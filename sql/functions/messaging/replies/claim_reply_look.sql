@@ -22,7 +22,6 @@ begin
     if not found then
         return null;
     end if;
-    delete from core.taken_replies as r where r.taken_at < least(v_since, v_now) - interval '1 day';
     -- Start the window two minutes before the end of the previous poll's window, to allow for the provider's clock
     -- skew. End it 20 s ago, because the provider's callback for a newer SMS may still arrive: a callback can take 15
     -- s.

@@ -1,6 +1,6 @@
 -- Tests the circuit breaker for external services. When a service keeps failing, the breaker opens and all processes
 -- stop calling it. After a backoff, one call at a time is allowed as a probe, to see whether the service has recovered.
-select plan(37);
+select plan(38);
 
 create function pg_temp.ask(p_account text default '', p_is_alarm boolean default false) returns json language sql as $$
 select tasks.begin_outbound('gemini', p_account, p_is_alarm, '10 s')
@@ -107,6 +107,15 @@ select cmp_ok(tasks.tidy(100), '>', 2, 'older state is deleted');
 select is(pg_temp.state(), null, 'the deleted service is no longer listed');
 select is(tasks.tidy(100), 0, 'a second cleanup deletes nothing');
 reset role;
+
+insert into core.reply_looks (provider, looked_at, seen_until) values ('polled', now(), now() - interval '2 days');
+insert into core.taken_replies (provider, reply_id, taken_at) values
+('gateway', 'old', now() - interval '2 days'), ('gateway', 'new', now()),
+('polled', 'old', now() - interval '4 days'), ('polled', 'unpolled', now() - interval '2 days');
+select tasks.tidy(100);
+select bag_eq(
+    'select reply_id from core.taken_replies', array['new', 'unpolled'], 'ids of replies go after a day, unless a poll may still return them'
+);
 
 -- Privileges.
 set local role authenticator;
