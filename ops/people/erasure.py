@@ -19,6 +19,7 @@ from ops.shared.progress import bar, step
 
 STEP_ROWS = 5000
 """The most rows deleted per transaction. One that holds the walker's lock may end earlier."""
+_STEP_WALKS = 100
 _ROUNDS = 3
 _NOT_DELETED = "this person's rows could not be deleted"
 _SECONDS_FOR_REPLICAS = 60
@@ -170,14 +171,15 @@ def find(connection: psycopg.Connection, user_digest: str) -> UUID | None:
 
 
 def _begin(connection: psycopg.Connection, user_id: UUID) -> UUID:
-    def begin() -> UUID:
-        row = connection.execute("select core.begin_erasure(%s)", [user_id]).fetchone()
-        assert row is not None
-        return UUID(str(row[0]))
-
-    return upkeep.patiently(
-        connection, "the erasure could not start during this person's upload", begin
-    )
+    """Open the receipt, and hide the person's walks in turns, because that takes their lock."""
+    query = "select count(*) from core.journeys where user_id = %s and erasing_since is null"
+    [(walks,)] = connection.execute(query, [user_id])
+    step = partial(connection.execute, "select core.begin_erasure(%s, %s)", [user_id, _STEP_WALKS])
+    for _ in range(walks // _STEP_WALKS + 1):
+        [(erasure_id,)] = upkeep.patiently(
+            connection, "the erasure could not start during this person's upload", step
+        )
+    return UUID(str(erasure_id))
 
 
 def _remove(connection: psycopg.Connection, user_id: UUID, advance: archive.Watch) -> set[str]:

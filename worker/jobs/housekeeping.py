@@ -13,6 +13,9 @@ from worker.runtime import database
 _LOG = logging.getLogger("saferoute.worker")
 _AT_ONCE = 500
 """The maximum number of rows that `tidy` deletes per query."""
+_ACCESS_AT_ONCE = 2
+"""The items of each kind in one turn of `sweep_access`. Their walkers are locked until it ends."""
+_ACCESS_TURNS = 25
 _DELETING_S = 30
 """The time that one run of `tidy` spends on deleted accounts and walks."""
 
@@ -20,7 +23,9 @@ _DELETING_S = 30
 @app.task(name="sweep_access")
 def sweep_access() -> None:
     """Send the notices about access that have waited, reset codes, and ask contacts to confirm."""
-    database.call("sweep_access")
+    for _ in range(_ACCESS_TURNS):
+        if not database.call_retrying("sweep_access", None, _ACCESS_AT_ONCE):
+            break
 
 
 @app.task(name="sweep_reports")

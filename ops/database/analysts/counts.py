@@ -4,14 +4,20 @@ from ops.shared import priority, upkeep
 from ops.shared.progress import bar
 
 _STEP = 500
-"""The number of leaf partitions that one transaction reads and locks.
+"""The number of leaf partitions whose counts one transaction publishes.
 
 It is large, so that a nightly run usually needs only one transaction. That matters for privacy:
 every transaction publishes the counts with a new random rounding, and an analyst who saw many
 roundings of one count could infer its exact value.
 """
 _LEAVES = "select leaf::text, rows_written, day from core.uncounted_leaves()"
-_COUNT = "select core.count_people(%s::regclass, %s)"
+_PREPARE = """
+create temporary table found as
+select null::oid as leaf, user_id, period, cell, week_part from core.counted_people with no data;
+create index on found (leaf)
+"""
+_FIND = "insert into found select %(leaf)s::regclass, * from core.uncounted_people(%(leaf)s)"
+_COUNT = "select core.count_people(%s::regclass, %s, 'pg_temp.found')"
 _PUBLISH = "select core.publish_counts(%s)"
 _END = """
 with gone as (
@@ -36,12 +42,16 @@ def refresh_analytics() -> None:
         connection.execute("select core.refresh_city_cells()")
         (today,) = connection.execute("select date_trunc('day', now(), 'UTC')").fetchone()  # type: ignore[misc]
         leaves = connection.execute(_LEAVES).fetchall()
+        connection.execute(_PREPARE)
         with bar("Counting walks (tables read)", len(leaves)) as advance:
             for first in range(0, len(leaves) or 1, _STEP):
                 step = leaves[first : first + _STEP]
+                # Read each leaf in its own transaction, because a long one would hold back vacuum.
+                for leaf, _, _ in step:
+                    connection.execute(_FIND, {"leaf": leaf})
+                    advance(1)
                 with connection.transaction():
                     for leaf, rows_written, _ in step:
                         connection.execute(_COUNT, [leaf, rows_written])
-                        advance(1)
                     connection.execute(_PUBLISH, [step[0][2] if step else today])
         connection.execute(_END, [today])

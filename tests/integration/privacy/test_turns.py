@@ -82,6 +82,8 @@ def test_a_locked_table_does_not_stop_the_other_rules(
 
 @pytest.mark.usefixtures("other")
 def test_an_erasure_stops_when_its_turn_is_over(db: psycopg.Connection) -> None:
+    db.execute("select core.begin_erasure(%s, 100)", [ANNA])
+    assert db.execute("select count(erasing_since) from core.journeys").fetchone() == (100,)
     step = "select sum(removed) from core.erase_user(%s, 5000, '0')"
     turns = list(iter(lambda: db.execute(step, [ANNA]).fetchone()[0], None))
     assert max(turns) == 100
@@ -120,6 +122,41 @@ def test_workers_pass_over_a_deleted_account_that_is_locked(
     other.rollback()
     assert work() == {}
     assert not db.execute("select from core.deleted_accounts where emptied_at is null").rowcount
+
+
+def test_the_sweep_of_access_locks_few_walkers_and_does_not_wait_with_them(
+    db: psycopg.Connection, other: psycopg.Connection
+) -> None:
+    db.execute(
+        "insert into core.alert_settings (user_id, reset_due_at)"
+        " select gen_random_uuid(), now() from generate_series(1, 7)"
+    )
+    other.execute("lock table core.contacts")
+    with pytest.raises(psycopg.errors.LockNotAvailable):
+        db.execute("select tasks.sweep_access()")
+    other.rollback()
+    for walkers, is_more in ((5, True), (2, False)):
+        with db.transaction():
+            assert db.execute("select tasks.sweep_access(null, 5)").fetchone() == (is_more,)
+            assert db.execute(OWN_LOCKS).fetchone() == (walkers,)
+
+
+@pytest.mark.usefixtures("environment")
+def test_analytics_reads_no_positions_in_the_transaction_that_publishes(
+    db: psycopg.Connection,
+) -> None:
+    for ago in (3, 2):
+        make_day(db, day(ago), 9)
+    db.execute(
+        """create function public.leaves_read() returns bigint return (
+            select count(*) from pg_locks
+            where pid = pg_backend_pid() and relation::regclass::text ~ 'journey_points_p');
+        alter table core.counted_leaves add leaves_read bigint default public.leaves_read()"""
+    )
+    done = saferoute_here("refresh-analytics")
+    assert done.returncode == 0, done.stderr
+    assert db.execute("select max(leaves_read) from core.counted_leaves").fetchone() == (0,)
+    assert db.execute("select sum(people) from core.people_groups").fetchone() == (18,)
 
 
 def test_a_backlog_of_deletions_is_finished_in_turns_despite_one_that_fails(

@@ -1,14 +1,18 @@
-create or replace function core.reset_due_codes(p_now timestamptz) returns void
+create or replace function core.reset_due_codes(p_now timestamptz, p_limit integer) returns integer
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_user_id uuid;
     v_is_due boolean;
+    v_count integer := 0;
 begin
     for v_user_id in
         select s.user_id from core.alert_settings as s
-        where (s.reset_due_at is not null or s.is_reset_held) and (s.reset_due_at <= p_now or s.is_reset_held)
+        where (s.reset_due_at is not null or s.is_reset_held) and (
+            s.reset_due_at <= p_now and not core.shows_open_alert(s.user_id, null)
+            or s.is_reset_held and (s.kept_cancel_digest is null or not exists (select from core.open_duress_alerts(s.user_id)))
+        )
         order by s.is_reset_held, s.reset_due_at
         limit 200
     loop
@@ -30,9 +34,12 @@ begin
         if v_is_due then
             perform ops.report_access(v_user_id, 'codes_removed');
         end if;
+        v_count := v_count + 1;
+        exit when v_count >= p_limit;
     end loop;
+    return v_count;
 end
 $$;
 
-comment on function core.reset_due_codes(timestamptz) is
-'Removes the codes and the countdown of the users whose reset is due. A reset waits while the user can see an open alert. During a hidden alert it seems to happen on time, and is completed when that alert has ended.';
+comment on function core.reset_due_codes(timestamptz, integer) is
+'Removes the codes and the countdown of up to p_limit users whose reset is due, and returns their number. A reset waits while the user can see an open alert. During a hidden alert it seems to happen on time, and is completed when that alert has ended.';

@@ -1,11 +1,12 @@
-create or replace function core.send_access_notices(p_user_id uuid, p_now timestamptz) returns integer
+create or replace function core.send_access_notices(p_user_id uuid, p_now timestamptz, p_limit integer default null)
+returns integer
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_due constant uuid [] := case
         when p_user_id is null
-            then array(select n.notice_id from core.access_notices as n where n.sent_at is null and n.due_at <= p_now order by n.due_at limit 50)
+            then array(select n.notice_id from core.access_notices as n where n.sent_at is null and n.due_at <= p_now order by n.due_at limit p_limit)
         else array(select n.notice_id from core.access_notices as n where n.user_id = p_user_id and n.sent_at is null and n.due_at <= p_now)
     end;
     v_notice core.access_notices;
@@ -53,5 +54,5 @@ begin
 end
 $$;
 
-comment on function core.send_access_notices(uuid, timestamptz) is
-'Queues the messages of the due notices of one account, or of up to 50 notices if p_user_id is null. A notice that a sending limit rejects is tried again after 15 minutes. Returns the number of due notices.';
+comment on function core.send_access_notices(uuid, timestamptz, integer) is
+'Queues the messages of the due notices of one account, or of up to p_limit notices if p_user_id is null. A notice that a sending limit rejects is tried again after 15 minutes. Returns the number of due notices.';

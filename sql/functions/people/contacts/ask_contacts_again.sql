@@ -1,4 +1,4 @@
-create or replace function core.ask_contacts_again(p_now timestamptz) returns void
+create or replace function core.ask_contacts_again(p_now timestamptz, p_limit integer) returns integer
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -7,6 +7,7 @@ declare
     v_contact core.contacts;
     v_token text;
     v_wait interval;
+    v_count integer := 0;
 begin
     for v_due in
         select c.contact_id, c.user_id from core.contacts as c
@@ -42,9 +43,12 @@ begin
         -- Whole days keep the hour at which the contact once answered, so they are probably awake.
         update core.contacts as c set times_asked = v_contact.times_asked, ask_again_at = p_now + v_wait
         where c.contact_id = v_contact.contact_id;
+        v_count := v_count + 1;
+        exit when v_count >= p_limit;
     end loop;
+    return v_count;
 end
 $$;
 
-comment on function core.ask_contacts_again(timestamptz) is
-'Asks up to 50 contacts to confirm, a year after their last yes. A contact who does not answer is reminded after 14 days, and the walker is told after 28. The contact stays in force, because a lost alarm is worse than one sent to an old number.';
+comment on function core.ask_contacts_again(timestamptz, integer) is
+'Asks up to p_limit contacts (at most 50) to confirm, a year after their last yes, and returns their number. A contact who does not answer is reminded after 14 days, and the walker is told after 28. The contact stays in force, because a lost alarm is worse than one sent to an old number.';

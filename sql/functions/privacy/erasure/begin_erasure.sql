@@ -1,4 +1,4 @@
-create or replace function core.begin_erasure(p_user_id uuid) returns uuid
+create or replace function core.begin_erasure(p_user_id uuid, p_walks integer default null) returns uuid
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -11,7 +11,11 @@ begin
         -- Take the user's upload lock, to wait for position uploads that have already read their journey. Later uploads
         -- will not find the journey.
         perform pg_advisory_xact_lock(core.uploads_key(p_user_id));
-        update core.journeys set erasing_since = clock_timestamp() where user_id = p_user_id and erasing_since is null;
+        update core.journeys set erasing_since = clock_timestamp()
+        where journey_id = any(array(
+            select j.journey_id from core.journeys as j where j.user_id = p_user_id and j.erasing_since is null
+            order by j.started_at desc limit p_walks
+        ));
     end if;
 
     insert into core.erasures (user_digest, removed)
@@ -30,5 +34,5 @@ begin
 end
 $$;
 
-comment on function core.begin_erasure(uuid) is
-'Starts a user''s erasure and returns the id of its receipt (core.erasures). If an erasure is already under way, it returns the id of that receipt. It hides the user''s journeys, so that uploads fail with SR002, and lists in the receipt the archives that may contain the user''s data.';
+comment on function core.begin_erasure(uuid, integer) is
+'Starts a user''s erasure and returns the id of its receipt (core.erasures). If an erasure is already under way, it returns the id of that receipt. It hides the user''s journeys, or only the newest p_walks of them, so that uploads fail with SR002, and lists in the receipt the archives that may contain the user''s data.';
