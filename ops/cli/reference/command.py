@@ -9,7 +9,7 @@ import typer
 
 from common.settings import settings
 from common.system.paths import REPOSITORY
-from ops.cli.reference import commands, database, domain_pages, environment, performance
+from ops.cli.reference import commands, database, domain_pages, environment, growth, performance
 
 MANUAL = REPOSITORY / "docs"
 
@@ -31,6 +31,7 @@ def pages(connection: psycopg.Connection, command: Any) -> Iterator[tuple[Path, 
     yield from domain_pages.pages(connection, MANUAL)
     yield MANUAL / "reference" / "commands.md", commands.page(command)
     yield MANUAL / "reference" / "environment.md", environment.page()
+    yield MANUAL / "reference" / "growth.md", growth.page()
     yield MANUAL / "performance.md", performance.page()
     readme = REPOSITORY / "README.md"
     yield readme, performance.with_figures(readme.read_text())
