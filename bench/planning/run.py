@@ -20,19 +20,15 @@ from bench.harness.figures import seconds_of
 from bench.harness.postgres import BenchServer, bench_server, one, sign_in
 from bench.harness.processes import SAFEROUTE
 from bench.harness.servers import settings_for
+from bench.planning import sweep
 from bench.planning.leaves import grow
+from bench.planning.meter import OPTIONS, PLANNING_MS
 from bench.report import Result, write_result
 
 LEAVES = (50, 200, 1000, 3000)
 ROUNDS = 7
 CALLS = 5
 USER = "00000000-0000-4000-8000-000000000001"
-OPTIONS = {
-    "shared_preload_libraries": "pg_stat_statements",
-    "pg_stat_statements.track": "all",
-    "pg_stat_statements.track_planning": "on",
-    "max_locks_per_transaction": "1024",
-}
 # The SQL that calls each endpoint. `Database.call` supplies the parameters.
 _BEN = "'Ben', 'email', %(contact)s || '@mail.example', 'Zoe'"
 _NEW = "'New', 'email', %(new_id)s || '@mail.example', 'Zoe'"
@@ -123,11 +119,6 @@ CALLS_OF = {
 # time must grow with the partitions, which proves that the benchmark can detect such growth.
 CONTROL = "no bounds (control)"
 _CONTROL = "select count(*) from core.journey_points where journey_id = %(journey)s"
-_PLANNING_MS = """
-select sum(total_plan_time) from pg_stat_statements
-where dbid = (select oid from pg_database where datname = current_database())
-    and query !~ 'pg_stat_statements'
-"""
 Position = tuple[float, float]
 
 
@@ -184,7 +175,7 @@ class Database:
         """
         self.admin.execute("select pg_stat_statements_reset()")
         took = sum(seconds_of(self.call, endpoint) for _ in range(CALLS))
-        return one(self.admin, _PLANNING_MS) / CALLS, took * 1000 / CALLS
+        return one(self.admin, PLANNING_MS) / CALLS, took * 1000 / CALLS
 
     def call(self, endpoint: str) -> None:
         """Call an endpoint once, with new points and ids, or run the control query."""
@@ -260,6 +251,7 @@ def main() -> None:
         Result(f"not measured: {', '.join(left_out)}", len(left_out), "endpoints"),
     ]
     write_result(Path(__file__).parent, "Planning time of one call", results)
+    sweep.main()
 
 
 def _command(server: BenchServer, name: str) -> Result:
