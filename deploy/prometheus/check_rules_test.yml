@@ -143,6 +143,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="SafeRouteSelfTestSlow", severity="ticket"}', value: 1}
 
+  - name: what holds back vacuum for five more minutes is named
+    interval: 15s
+    input_series:
+      - {series: 'saferoute_vacuum_held_transactions{holder="slot far"}', values: 100000+500x80}
+      - {series: 'saferoute_vacuum_held_transactions{holder="process 7"}', values: 100000x8 stale}
+    alert_rule_test:
+      - alertname: SafeRouteVacuumHeldBack
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: ticket, holder: slot far}
+            exp_annotations:
+              summary: The slot far holds back vacuum. `saferoute check` says what to do.
+
   - name: whatever runs out within a month is one ticket
     interval: 15s
     input_series:

@@ -176,11 +176,17 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "PostgreSQL's {{ $labels.subject }} may run out, and writes then fail. Run `saferoute check`."
+      - alert: SafeRouteVacuumHeldBack
+        expr: max by (holder) (saferoute_vacuum_held_transactions)
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The {{ $labels.holder }} holds back vacuum. `saferoute check` says what to do."
       - alert: SafeRouteCheckFindsProblem
         expr: |
           max by (subject) (saferoute_check_state{
             subject!~"SMS|calls|e-mail|push|app push|ntfy|Telegram|providers file",
-            subject!~"Redis memory|disks|messages|backups|settings|certificate|transaction ids|sequences|self-test"
+            subject!~"Redis memory|disks|messages|backups|settings|certificate|transaction ids|sequences|self-test|vacuum"
           }) == 2
         for: 5m
         labels: {severity: ticket}

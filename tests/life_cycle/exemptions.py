@@ -31,6 +31,7 @@ _REASONS = {
     "It writes only the rows of the self-test's built-in account, which is no walker.": """
         tasks.begin_self_test, tasks.fail_self_test, tasks.finish_self_test
     """,
+    "It only reads the server's statistics.": "tasks.vacuum_holders",
     "It only waits.": "tasks.wait_for_task",
     "It rolls back all that it writes, for a made-up walker.": "tasks.rehearse_alarm",
     "It writes only what the operator has been e-mailed.": """

@@ -33,6 +33,7 @@ class State(Collector):
             unreached = database.call("unreached_alerts")
             overdue = database.call("overdue_work")
             self_test = database.call("self_test")
+            holders = database.call("vacuum_holders")
         except psycopg.Error:
             yield GaugeMetricFamily("saferoute_worker_database_up", _UP, 0)
             return
@@ -76,6 +77,14 @@ class State(Collector):
         for work, seconds in overdue.items():
             behind.add_metric([work], seconds)
         yield behind
+        held = GaugeMetricFamily(
+            "saferoute_vacuum_held_transactions",
+            "For how many transactions an old snapshot or slot has held back vacuum.",
+            labels=["holder"],
+        )
+        for holder, transactions in holders.items():
+            held.add_metric([holder], transactions)
+        yield held
         yield from _outside(outside)
 
 

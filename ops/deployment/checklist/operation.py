@@ -19,6 +19,7 @@ _CONCERNS = {
     "workers": ("workers", "no task, watched walk or alert waits for a worker"),
     "undelivered_alerts": ("alerts", "no message about an alert is late or was given up"),
     "feeds": ("feeds", "no feed fails or has stopped growing, and no map is over a year old"),
+    "vacuum": ("vacuum", "no old transaction, standby or slot holds it back"),
 }
 """The subject and the "ok" text of the rows of `ops.concerns()` that are always shown. Other rows
 are shown only while they are red.

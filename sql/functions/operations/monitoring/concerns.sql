@@ -67,6 +67,9 @@ begin
         select 'replicas', 1, 'No server follows the primary: if its disk is lost, so is all since the last backup.'
         where not exists (select from ops.replication_health)
         union all
+        select 'vacuum', case h.state when 'red' then 2 else 1 end, h.says
+        from ops.vacuum_holders() as h
+        union all
         select 'partitions', case h.state when 'red' then 2 else 1 end, format('%s: %s', c.relname, p.sentence)
         from ops.partition_health as h
         inner join pg_catalog.pg_class as c on c.oid = h.parent
@@ -124,7 +127,8 @@ begin
         (6, 'spending', 'Spending', 'how-to/look-after-spending'),
         (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports'),
         (8, 'feeds', 'Feeds and maps', 'how-to/add-a-city'),
-        (9, 'self_test', 'Self-test of the alarm', 'how-to/watch-the-alarm')
+        (9, 'self_test', 'Self-test of the alarm', 'how-to/watch-the-alarm'),
+        (10, 'vacuum', 'Vacuum', 'how-to/find-what-slows-the-database')
     ) as k (place, concern, title, manual)
     left join problems as p on p.concern = k.concern
     group by k.place, k.concern, k.title, k.manual
