@@ -11,8 +11,6 @@ begin
         execute format(
             'create policy own_rows on core.%I to saferoute_api using (user_id = (select core.current_user_id()))', v_table
         );
-    end loop;
-    foreach v_table in array array['watches', 'journey_events', 'geofences'] loop
         execute format('drop policy if exists every_row on core.%I', v_table);
         execute format('create policy every_row on core.%I to saferoute_tasks using (true)', v_table);
     end loop;

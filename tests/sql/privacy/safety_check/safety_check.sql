@@ -1,5 +1,5 @@
 -- The safety check lists all access, and can end it without touching an open alert.
-select plan(11);
+select plan(12);
 create function pg_temp.listed() returns text[] language sql as $$
 select array_agg(concat_ws(' ', i ->> 'kind', i ->> 'name', case when i ->> 'used_at' is not null then 'used' end))
 from json_array_elements(api.safety_check() -> 'items') as i
@@ -29,6 +29,11 @@ select is(
     ), '{Mum}',
     'a contact says whether an account gets its alerts too'
 );
+reset role;
+reset session authorization;
+select tasks.note_access_used('link', share_id) from core.journey_shares;
+select tests.zoe();
+select ok('link area used' = any(pg_temp.listed()), 'a link says that somebody has opened it');
 select is(api.safety_check() ->> 'sessions_known', 'false', 'the answer admits it if the sessions could not be read');
 select tests.mum();
 select is(api.safety_check()::jsonb - 'alert_settings', '{"items": [], "sessions_known": false, "has_password": false}', 'her contact sees nothing of it');
