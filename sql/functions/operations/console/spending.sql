@@ -7,7 +7,7 @@ declare
     v_since constant date := (now() at time zone 'UTC')::date - 29;
 begin
     perform core.require_operator();
-    return json_build_object(
+    return (with spent as (select * from core.message_spending(v_since)) select json_build_object(
         'models', json_build_object(
             'currency', 'USD',
             'budgets', (
@@ -20,10 +20,11 @@ begin
             'days', (
                 select coalesce(json_agg(to_json(d) order by d.day desc, d.cost desc), '[]')
                 from (
-                    select s.day, s.feature, s.model, sum(s.calls) as calls, sum(s.spent + s.reserved) as cost
-                    from ops.ai_spend as s
-                    where s.day >= v_since
-                    group by s.day, s.feature, s.model
+                    select (c.asked_at at time zone 'UTC')::date as day, c.feature, c.model, count(*) as calls,
+                        coalesce(sum(c.cost) filter (where c.state in ('reserved', 'settled')), 0) as cost
+                    from core.ai_calls as c
+                    where c.asked_at >= v_since::timestamp at time zone 'UTC'
+                    group by 1, 2, 3
                 ) as d
             )
         ),
@@ -40,7 +41,7 @@ begin
                 from (
                     select s.day, s.channel, sum(s.messages) as messages, sum(s.parts) as parts, sum(s.cost) as cost,
                         coalesce(sum(s.cost) filter (where s.is_alert), 0) as alerts_cost
-                    from core.message_spending(v_since) as s
+                    from spent as s
                     group by 1, 2
                 ) as d
             ),
@@ -48,7 +49,7 @@ begin
                 select coalesce(json_agg(to_json(c) order by c.cost desc, c.country, c.channel), '[]')
                 from (
                     select s.country, s.channel, sum(s.messages) as messages, sum(s.parts) as parts, sum(s.cost) as cost
-                    from core.message_spending(v_since) as s
+                    from spent as s
                     where s.country is not null
                     group by 1, 2
                 ) as c
@@ -57,14 +58,14 @@ begin
                 select coalesce(json_agg(to_json(p) order by p.cost desc, p.provider, p.channel), '[]')
                 from (
                     select s.provider, s.channel, sum(s.messages) as messages, sum(s.parts) as parts, sum(s.cost) as cost
-                    from core.message_spending(v_since) as s
+                    from spent as s
                     where s.provider is not null
                     group by 1, 2
                 ) as p
             )
         ),
         'manual', 'how-to/look-after-spending'
-    );
+    ));
 end
 $$;
 

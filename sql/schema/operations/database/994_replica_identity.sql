@@ -8,7 +8,7 @@ begin
         select c.oid from pg_catalog.pg_class as c
         where c.relreplident = 'd' and c.oid = any(array[
             'core.addresses', 'core.barriers', 'core.boundaries', 'core.map_features', 'core.other_street_names',
-            'core.places', 'core.rate_limits', 'core.search_entries', 'core.ways_in',
+            'core.places', 'core.rate_limits', 'core.search_entries', 'core.ways_in', 'core.message_totals',
             -- An erasure deletes from every table that is shaped like the positions.
             to_regclass('partman.template_core_journey_points'), to_regclass('partman.template_core_crime_data')
         ]::regclass[])
