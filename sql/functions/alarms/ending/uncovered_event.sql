@@ -33,7 +33,8 @@ begin
         when p_news < p_alert.call_news or 'walker' = any(v_newer) then 'outdated'
         when p_state = 'cancelled' and p_alert.concern is not null and (
             select bool_and(w.alert_id <> p_asked_id) from core.watches as w
-            where w.user_id = p_alert.user_id and w.state = 'alarm' and (core.alert_of_watch(w)).alert_id = p_alert.alert_id
+            where w.user_id = p_alert.user_id and w.ended_at is null and w.state = 'alarm'
+                and (core.alert_of_watch(w)).alert_id = p_alert.alert_id
         ) then 'call_cancelled'
         -- Her count of news has only her own calls, so the time tells whether a watch's alarm is newer.
         when v_newer <> '{}' then 'outdated'

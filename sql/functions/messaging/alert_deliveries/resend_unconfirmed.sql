@@ -9,7 +9,8 @@ begin
     for v_due in
         select p.delivery_id, p.provider, d.user_id
         from core.delivery_providers as p
-        inner join core.alert_deliveries as d using (delivery_id)
+        -- OFFSET 0 forces one index lookup per receipt. A hash join would read every delivery.
+        cross join lateral (select i.user_id from core.alert_deliveries as i where i.delivery_id = p.delivery_id offset 0) as d
         where p.receipt_due_at <= coalesce(p_now, now())
         order by p.receipt_due_at
     loop

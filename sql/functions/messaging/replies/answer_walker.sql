@@ -22,7 +22,7 @@ begin
         -- Our warnings do not say which watch they are about.
         perform core.check_in(w.user_id, w.journey_id, clock_timestamp(), false)
         from core.watches as w
-        where w.user_id = v_link.user_id and w.state in ('late', 'overdue')
+        where w.user_id = v_link.user_id and w.ended_at is null and w.state in ('late', 'overdue')
             and w.state_since <= p_question.asked_at;
     else
         v_result := case

@@ -12,9 +12,12 @@ begin
     on conflict do nothing;
     update core.reply_looks as l set looked_at = v_now
     where l.provider = p_provider and l.looked_at < v_now - case
-        when exists (
-            select from core.alert_deliveries as d
+        -- The order makes the planner use the index. Under EXISTS, it would expect a table scan to end early.
+        when (
+            select true from core.alert_deliveries as d
             where d.delivery_id >= v_hour_ago and d.channel in (select k.channel from core.channels as k where k.takes_replies) and d.attempts > 0
+            order by d.delivery_id desc
+            limit 1
         ) then interval '10 s'
         else interval '10 minutes'
     end

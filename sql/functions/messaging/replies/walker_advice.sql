@@ -28,11 +28,16 @@ begin
     end if;
 
     -- She must neither go to bed while a walk is watched, nor walk on believing that it still is.
-    select w.* into v_watch from core.watches as w
-    where w.user_id = p_question.user_id and (w.state not in ('planned', 'ended')
+    select w.* into v_watch
+    from (
+        select r.* from core.watches as r
+        where r.user_id = p_question.user_id and r.ended_at is null and r.state <> 'planned'
+        union all
         -- A reopened alarm has outlived its watch, whose link can still end it.
-        or w.journey_id = p_question.journey_id and p_question.kind <> 'in_sos'
-            and p_result in ('alarm_raised', 'passed_on') and w.reason = 'alert_closed')
+        select e.* from core.watches as e
+        where e.user_id = p_question.user_id and e.journey_id = p_question.journey_id and p_question.kind <> 'in_sos'
+            and p_result in ('alarm_raised', 'passed_on') and e.reason = 'alert_closed'
+    ) as w
     order by w.journey_id = p_question.journey_id desc, w.starts_at desc
     limit 1;
     if not found then

@@ -7,7 +7,7 @@ begin
         (
             select f.emergency_number from core.watches as w inner join core.journeys as j using (journey_id),
                 core.local_facts(coalesce(w.last_position, j.origin), j.time_zone) as f
-            where w.user_id = p_user_id and w.state not in ('planned', 'ended')
+            where w.user_id = p_user_id and w.ended_at is null and w.state <> 'planned'
             order by w.starts_at desc
             limit 1
         ),

@@ -30,7 +30,7 @@ begin
                 'unanswered_since', min(a.raised_at) filter (where a.state = 'active')
             )
             from core.alerts as a
-            where a.ended_at is null and not a.is_drill
+            where coalesce(a.ended_at, 'infinity') = 'infinity' and not a.is_drill
         )
     );
 end

@@ -94,6 +94,7 @@ begin
             select a.user_id, s.usual_alerts_a_day as usual, count(*) as alerts
             from core.alerts as a cross join core.site as s
             where a.raised_at > now() - interval '1 day' and not a.is_drill and a.user_id is not null
+                and coalesce(a.ended_at, 'infinity') > now() - interval '1 day'
             group by a.user_id, s.usual_alerts_a_day
             having count(*) > s.usual_alerts_a_day
         ) as f

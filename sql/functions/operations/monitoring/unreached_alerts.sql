@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 select count(*)::integer
 from core.alerts as a
-where a.state = 'active' and not a.is_drill
+where coalesce(a.ended_at, 'infinity') = 'infinity' and a.state = 'active' and not a.is_drill
     -- Allow 30 seconds for sending. Ignore alerts older than an hour, because an unreached alert that stayed open for
     -- days would keep the metric raised and hide new failures.
     and a.due_at between now() - interval '1 hour' and now() - interval '30 seconds'

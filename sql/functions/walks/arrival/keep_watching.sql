@@ -7,7 +7,7 @@ begin
         arriving_since = null, stop_m = null, next_look_at = clock_timestamp(),
         -- As at the start of a round trip, positions cannot arrive until she has been away.
         start_m = case when p_is_in_doubt then st_transform(w.last_position, st_srid(w.destination_m)) end
-    where w.user_id = p_user_id and w.state <> 'ended'
+    where w.user_id = p_user_id and w.ended_at is null
         and (core.watch_stage(w) = 'at_door' or p_is_in_doubt and w.arriving_since is not null);
 end
 $$;

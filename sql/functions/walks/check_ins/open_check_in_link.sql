@@ -17,7 +17,7 @@ begin
     -- The link of an earlier walk must not tell her that all is over while tonight's walk is about to raise an alarm.
     if (
         select bool_and(w.journey_id <> v_link.journey_id) from core.watches as w
-        where w.user_id = v_link.user_id and w.state not in ('planned', 'ended')
+        where w.user_id = v_link.user_id and w.ended_at is null and w.state <> 'planned'
     ) then
         perform core.fail('SR054');
     end if;

@@ -1,6 +1,9 @@
 create or replace function core.my_journeys(p_user_id uuid, p_before timestamptz, p_limit integer) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+-- The planner expects a few walks for each person, and would read and sort all of them for one page.
+set enable_sort = off
+set jit = off
 as $$
 declare
     v_size constant integer := core.page_size(p_limit);

@@ -55,6 +55,7 @@ begin
             -- num_nonnulls rules out the index of all open walks, as in core.checked_sos_call.
             where j.user_id = p_tracker.user_id and num_nonnulls(j.ended_at) = 0 and l.recorded_at < j.started_at
                 and now() - l.recorded_at between '1 minute' and '10 minutes'
+                and j.started_at > now() - interval '10 minutes'
         );
     end if;
     for v_point in

@@ -84,6 +84,9 @@ comment on column core.alerts.notice is
 'null if there has been none since the escalation last began.';
 comment on column core.alerts.notice_at is 'When notice was set.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
+-- Monitoring finds open and recent alerts by this expression. An index on the plain column would attract the queries
+-- about one walker, because it seems to hold no open alert after a quiet hour.
+create index if not exists alerts_recent on core.alerts ((coalesce(ended_at, 'infinity')));
 create index if not exists alerts_journey on core.alerts (journey_id);
 -- The retention of alerts repeats this expression. It is null for anonymised alerts, which stay for ever.
 create index if not exists alerts_expiry on core.alerts (
@@ -185,6 +188,7 @@ where state = 'queued' and next_attempt_at is not null;
 create index if not exists alert_deliveries_next on core.alert_deliveries (channel, reason, turn, next_attempt_at)
 where state = 'queued' and turn > 0;
 create index if not exists alert_deliveries_contact on core.alert_deliveries (alert_id, contact_id);
+create index if not exists alert_deliveries_recent on core.alert_deliveries (queued_at);
 create index if not exists alert_deliveries_user on core.alert_deliveries (user_id);
 create index if not exists alert_deliveries_recipient on core.alert_deliveries (recipient_id);
 create index if not exists alert_deliveries_address on core.alert_deliveries (address) where address is not null;

@@ -146,8 +146,28 @@ cross join lateral (
         r.reason,
         r.created_at,
         case when r.state <> 'planned' then r.starts_at end as starts_at
-    from core.watches as r
-    where r.user_id = u.user_id and coalesce(r.ended_at > now() - interval '1 day', true)
+    from (
+        -- With OR, the index would not skip her older watches.
+        select
+            i.journey_id,
+            i.state,
+            i.reason,
+            i.created_at,
+            i.starts_at,
+            i.ended_at
+        from core.watches as i
+        where i.user_id = u.user_id and i.ended_at is null
+        union all
+        select
+            i.journey_id,
+            i.state,
+            i.reason,
+            i.created_at,
+            i.starts_at,
+            i.ended_at
+        from core.watches as i
+        where i.user_id = u.user_id and i.ended_at > now() - interval '1 day'
+    ) as r
     union all
     select
         null as journey_id,

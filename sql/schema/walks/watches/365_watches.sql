@@ -128,8 +128,10 @@ comment on column core.watches.kept_notes is 'The notes that were replaced or re
 comment on column core.watches.told is 'The message that contacts were sent when the watch ended, as core.told_at_end names it; null if there was none.';
 comment on column core.watches.skipped_look_at is 'The time of the regular check that the sweep leaves out (see core.may_skip_look); null if it leaves out none.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
+create index if not exists watches_alerted on core.watches (user_id) where alert_id is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
-create index if not exists watches_user on core.watches (user_id);
+-- To find a walker's running watches among her ended ones, a query must say "ended_at is null".
+create index if not exists watches_user_ended on core.watches (user_id, ended_at);
 
 create table if not exists core.journey_events (
     journey_id uuid not null,
@@ -155,7 +157,8 @@ comment on column core.journey_events.reason is 'The reason for the state, as in
 comment on column core.journey_events.eta is 'When the walker was expected or estimated to arrive.';
 comment on column core.journey_events.content is 'Further details of the event.';
 comment on column core.journey_events.at is 'When the event happened.';
-create index if not exists journey_events_user on core.journey_events (user_id);
+-- Row-level security adds the walker to every query, so the planner may choose this index to read one walk.
+create index if not exists journey_events_user_journey on core.journey_events (user_id, journey_id);
 
 create table if not exists core.journey_shares (
     share_id uuid primary key,
@@ -181,7 +184,7 @@ comment on column core.journey_shares.revoked_at is 'When the walker revoked the
 comment on column core.journey_shares.show_route is 'Whether the link also shows the destination and, if its precision is exact, the planned route.';
 comment on column core.journey_shares.opened_at is 'When the link was last opened, to within five minutes; null if it has not been.';
 create index if not exists journey_shares_journey on core.journey_shares (journey_id);
-create index if not exists journey_shares_user on core.journey_shares (user_id);
+create index if not exists journey_shares_user_expiry on core.journey_shares (user_id, expires_at);
 
 create table if not exists core.geofences (
     journey_id uuid not null,
@@ -209,7 +212,7 @@ comment on column core.geofences.min_risk is 'The risk threshold, 0 to 1; only f
 comment on column core.geofences.is_inside is 'Whether the last position was inside the area; null before the first position.';
 comment on column core.geofences.crossed_at is 'When the walker crossed the boundary in the direction that counts as a problem; null if they have not, or have checked in since.';
 comment on column core.geofences.added_at is 'When it was added.';
-create index if not exists geofences_user on core.geofences (user_id);
+create index if not exists geofences_user_journey on core.geofences (user_id, journey_id);
 
 grant select, insert, update on core.watches to saferoute_api, saferoute_tasks;
 grant select, insert on core.journey_events to saferoute_api, saferoute_tasks;
