@@ -16,7 +16,6 @@ SWEEPS = 30
 _ADD_REGIONS = """
 select core.add_leaf(p.period, st_geohash(st_point(n, 45, 4326), 4))
 from core.periods('core.journey_points') as p, generate_series(0, %s - 1) as n
-where p.lower_bound between now() - interval '2 days' and now() + interval '1 day'
 """
 _AS_EACH_WALKER = """
 select set_config('request.jwt.claims', json_build_object('sub', id)::text, true), {}
