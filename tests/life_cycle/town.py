@@ -20,7 +20,8 @@ select
         from unnest(p.proargtypes) with ordinality as a (type, n)
     )
 from pg_proc as p
-where p.pronamespace::regnamespace::text in ('api', 'tasks', 'auth', 'ops')
+where p.pronamespace::regnamespace::text
+    in ('api', 'tasks', 'auth', 'ops', 'live', 'tiles', 'core')
 """
 _PUBLISHED = "'[' || coalesce(current_setting('response.publications', true), '') || ']'"
 _WITH_DELETED_ROWS = (

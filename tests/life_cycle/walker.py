@@ -34,10 +34,13 @@ class Walker:
     The ids and addresses of two walkers differ only in `number`, so that they can be compared.
     """
 
-    def __init__(self, town: Town, cancel: str = CANCEL_CODE, duress: str = DURESS_CODE) -> None:
+    def __init__(
+        self, town: Town, cancel: str = CANCEL_CODE, duress: str = DURESS_CODE, user_id: str = ""
+    ) -> None:
         self.town, self.number, self._ids = town, next(_numbers), count(1)
         self.duress_code = duress
         self.user_id, self.mum_id, self.walk, self.next_walk = (self.new_id() for _ in range(4))
+        self.user_id = user_id or self.user_id
         self.first_walk = self.walk
         self.ids: dict[str, str] = {}
         """The id or secret of the newest thing of each kind, by the name of its argument."""

@@ -220,7 +220,10 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
             %s, gen_random_uuid(), 'Mum', 'email', 'mum@mail.example', 'Me', 1, 'en')""",
         [user_id],
     )
-    db.execute("update core.contacts set code_digest = %s, state = 'accepted'", [SECRET.encode()])
+    db.execute(
+        "update core.contacts set code_digest = %s, state = 'accepted' where user_id = %s",
+        [SECRET.encode(), user_id],
+    )
     db.execute(
         """insert into core.contact_messengers
         select contact_id, address, 'telegram', user_id, language, %s || user_id
