@@ -6,7 +6,6 @@ The data is built once and stays in --folder, which needs 45 GB. Delete the fold
 """
 
 import argparse
-import signal
 from functools import partial
 from pathlib import Path
 
@@ -18,6 +17,7 @@ from bench.capacity.server import FOLDER, OneServer, isolate
 from bench.capacity.session import Session, session
 from bench.harness import year
 from bench.harness.measured import Measured, load, save
+from bench.harness.processes import interrupt_on_sigterm
 from bench.report import origin
 from common.settings import settings
 
@@ -102,8 +102,7 @@ def main() -> None:
     given = _arguments()
     chosen = set(given.parts)
     output = year.TRIAL_FOLDER / "bench/capacity" if given.trial else Path(__file__).parent
-    # Treat SIGTERM like Ctrl-C, so that the clean-up code stops the server.
-    signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
+    interrupt_on_sigterm()
     if chosen - {"plan", "publish"}:
         isolate()
         folder = given.folder or (year.TRIAL_FOLDER / "server" if given.trial else FOLDER)

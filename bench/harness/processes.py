@@ -4,6 +4,7 @@ import json
 import os
 import re
 import resource
+import signal
 import socket
 import subprocess
 import sys
@@ -156,6 +157,12 @@ def saferoute(environment: Mapping[str, str], *words: str | Path) -> str:
     return subprocess.check_output(
         [*SAFEROUTE, *words], env={**os.environ, **environment}, text=True
     )
+
+
+def interrupt_on_sigterm() -> None:
+    """Treat SIGTERM like Ctrl-C, so that the clean-up code stops the servers."""
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # A background job ignores SIGINT.
+    signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
 
 
 def allow_open_files() -> None:

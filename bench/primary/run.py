@@ -18,7 +18,7 @@ from bench.against import checked_out
 from bench.harness import year
 from bench.harness.measured import Measured, save
 from bench.harness.postgres import BenchServer, bench_server
-from bench.harness.processes import PYTHON, saferoute, temporary_folder
+from bench.harness.processes import PYTHON, interrupt_on_sigterm, saferoute, temporary_folder
 from bench.harness.servers import SECRET, settings_for
 from bench.primary.data import load_city
 from bench.primary.step import Order
@@ -180,8 +180,7 @@ def _arguments() -> argparse.Namespace:
 
 def main() -> None:
     given, code = _arguments(), origin()
-    # Treat SIGTERM like Ctrl-C, so that the clean-up code removes the server.
-    signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
+    interrupt_on_sigterm()
     is_trial, seconds = given.minutes < MINUTES, 60 * given.minutes
     folder = year.TRIAL_FOLDER / "bench/primary" if is_trial else Path(__file__).parent
     short = Order(given.history, min(_FIRST_USERS, 5 * given.history), max(seconds / 15, 10))
