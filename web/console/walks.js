@@ -44,10 +44,14 @@ const riskClass = (risk) => (risk === null ? "risk-unknown" : `risk-${Math.round
 const stepFacts = (step) => [distance(step.distance), step.risk_level && t(`risk_${step.risk_level}`)].filter(Boolean).join(" · ");
 
 /**
- * Return a route's translated label. If the route has several labels, such as "shortest, balanced", use the most cautious one.
+ * Return a route's translated label. If the route has several labels, use the most cautious one. But if a safer route is compared with
+ * this one, or its risk is unknown, call it the shortest.
  * @param {any} walk
  */
-const label = (walk) => t(`label_${walk.label.startsWith("shortest") && walk.risk === null ? "shortest" : walk.label.split(", ").at(-1)}`);
+function label(walk) {
+  const isShortest = walk.label === "shortest, balanced" || (walk.label.startsWith("shortest") && walk.risk === null);
+  return t(`label_${isShortest ? "shortest" : walk.label.split(", ").at(-1)}`);
+}
 
 /**
  * Return a selectable card for each route. The cards are radio buttons, so the arrow keys move between them.

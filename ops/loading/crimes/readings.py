@@ -1,5 +1,6 @@
 """Decide how a crime file is read: as the operator says, like its source's last, or by a guess."""
 
+import re
 import shlex
 from collections.abc import Sequence
 from contextlib import closing, suppress
@@ -105,6 +106,8 @@ def decide(
         change += ". If the file is from another publisher, name it with --source"
     if len(formats) > 1 and _fits(before, table.header, earlier):
         reading = replace(reading, mapping=before.mapping, is_guessed=before.is_guessed)
+        if before.is_guessed and _has_new_hours(connection, city_id, table, before):
+            reading = replace(reading, mapping=None)
     notes = [change, _inherited(given, reading, before)]
     if rivals := {str(one.source) for one in earlier if _same(one, table.header)} - {source}:
         notes.append(
@@ -141,6 +144,19 @@ def note_new_source(source: str, earlier: Sequence[Reading]) -> str | None:
 
 def _has_ids(mapping: str | None) -> bool:
     return ",id=" in f",{mapping}"
+
+
+def _has_new_hours(
+    connection: psycopg.Connection, city_id: int, table: _Table, before: Reading
+) -> bool:
+    """Return whether a new guess would only add the time of day, whose column was blank before."""
+    if isinstance(table.found, Format) or "time_of_day=" in str(before.mapping):
+        return False
+    try:
+        mapping = guessing.guess(connection, city_id, table.found, "", "")
+    except FileError:
+        return False
+    return re.subn(",time_of_day=[^,]*", "", mapping) == (before.mapping, 1)
 
 
 def _needs_columns(path: Source, change: str, before: Reading) -> FileError:

@@ -62,6 +62,27 @@ def test_a_shop_among_placeholders_counts(imported):
     assert imported(rows).rejected == {"pile": 360}
 
 
+def test_many_shops_do_not_hide_the_placeholders(imported):
+    shops = crimes([300 // n for n in range(2, 150)], ["Shoplifting"] * 9 + ["Assault"])
+    assert imported(crimes([1] * 3000 + [50] * 8) + shops).rejected == {"pile": 400}
+
+
+@pytest.mark.parametrize("grade", ["Address", "Police station"], ids=["unmarked", "marked"])
+def test_small_later_files_do_not_load_known_placeholders(imported, grade):
+    stations, rest = crimes([25] * 4, accuracy=grade), crimes([1] * 300, accuracy="Address")
+
+    def on(day, rows, **options):
+        return imported([row | {"date": day} for row in rows], dry_run=False, **options)
+
+    imported(rest + stations, dry_run=False)
+    on("2024-04-01", rest[:20])
+    summary = on("2024-04-02", rest[:20] + stations[::25])
+    assert (summary.loaded, summary.rejected) == (20, {"pile": 4})
+    assert "--keep-piles" in " ".join(summary.notes)
+    assert on("2024-04-03", rest[:20] + stations[::25], keeps_piles=True).rejected == {}
+    assert on("2024-04-04", rest[:20] + stations[::25]).rejected == {}
+
+
 REAL = {
     "bars": crimes([1] * 400) + crimes([20] * 12, ["Assault", "Assault", "Robbery"]),
     "one violent corner": crimes([1] * 400, [*KINDS, "Theft", "Theft"])
@@ -157,6 +178,13 @@ def test_a_whole_file_that_fills_in_hours_does_not_double_its_crimes(imported, b
     for rows in (rest + shootings, before):
         summary = imported(rows, dry_run=False)
         assert (summary.loaded, summary.removed) == (17, 17)
+
+
+def test_a_column_of_hours_that_was_blank_is_read_once_it_is_filled(imported):
+    rows = crimes([1] * 60)
+    imported([row | {"time": ""} for row in rows], dry_run=False)
+    summary = imported(rows)
+    assert (summary.loaded, summary.removed, summary.without_hour) == (60, 60, 0)
 
 
 def test_a_late_report_does_not_replace_a_crime_without_an_hour(imported):

@@ -36,10 +36,7 @@ begin
     perform core.parse_crimes(v_city, v_load, v_file, p_tolerates_bad_times => true);
     analyze core.crime_candidates;
     perform core.mark_non_crimes();
-    update core.crime_candidates as c set action = 'rejected', reason = 'pile'
-    from jsonb_to_recordset(v_file.placeholders) as p (lon float8, lat float8, category text)
-    where c.action = 'loaded' and st_x(c.geom) = p.lon and st_y(c.geom) = p.lat and c.category = coalesce(p.category, c.category);
-    perform core.reject_marked_crimes(v_file.placeholders);
+    perform core.reject_known_placeholders(v_file.placeholders);
     -- A new mark of placeholders is judged by all rows.
     if core.placeholder_marks(v_load) <> '[]' then
         return null;

@@ -10,14 +10,22 @@ as $$
 with mix as materialized (
     select
         st_x(c.geom) as lon, st_y(c.geom) as lat, c.category, count(*) as crimes,
-        (sum(count(*)) over (partition by st_x(c.geom), st_y(c.geom)))::bigint as size
+        (sum(count(*)) over (partition by st_x(c.geom), st_y(c.geom)))::bigint as size,
+        sum(count(*)) over (partition by c.category) / sum(count(*)) over () as file_share
     from core.crime_candidates as c
     where c.action = 'loaded'
     group by st_x(c.geom), st_y(c.geom), c.category
 ),
 
+-- Shops and car parks, where one kind of crime prevails, come in all sizes. They would hide the gap that is sought here.
 sizes as materialized (
-    select m.size, sum(m.crimes) as crimes, sum(m.crimes) / m.size as points from mix as m group by m.size
+    select p.size, sum(p.size) as crimes, count(*) as points
+    from (
+        select m.size from mix as m
+        group by m.lon, m.lat, m.size
+        having m.size < 10 or bool_and(m.crimes < m.size * greatest(0.66, m.file_share + 0.25))
+    ) as p
+    group by p.size
 ),
 
 splits as (

@@ -11,6 +11,7 @@ declare
     v_marked constant bigint := core.reject_marked_crimes(v_marks);
     v_notes text [];
     v_placeholders jsonb;
+    v_known constant jsonb := case when p_keeps_piles then '[]' else core.known_placeholders(p_load) end;
 begin
     with piles as materialized (
         select
@@ -54,6 +55,15 @@ begin
         where p.is_rejected
     ) into v_notes, v_placeholders;
 
+    v_notes := v_notes || array(
+        select format(
+            'Rows on placeholders that an earlier file has shown: %s. '
+            'They are rejected. If they happened there, add --keep-piles', r.crimes
+        )
+        from core.reject_known_placeholders(v_known) as r (crimes)
+        where r.crimes > 0
+    );
+
     with names as materialized (
         select c.published_category, k.is_street_violence, count(*) as crimes, count(*) filter (where c.action = 'rejected') as rejected
         from core.crime_candidates as c
@@ -77,7 +87,9 @@ begin
     ) into v_notes;
 
     update core.crime_files as f
-    set notes = f.notes || v_notes, placeholders = coalesce(f.placeholders, '[]') || v_marks || v_placeholders
+    set notes = f.notes || v_notes, placeholders = to_jsonb(array(
+        select distinct jsonb_array_elements(coalesce(f.placeholders, '[]') || v_marks || v_placeholders || v_known)
+    ))
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
 end
 $$;
