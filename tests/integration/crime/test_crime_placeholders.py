@@ -76,7 +76,8 @@ def test_small_later_files_do_not_load_known_placeholders(imported, grade):
 
     imported(rest + stations, dry_run=False)
     on("2024-04-01", rest[:20])
-    summary = on("2024-04-02", rest[:20] + stations[::25])
+    finer = [row | {"lon": row["lon"] + "1"} for row in stations[::25]]
+    summary = on("2024-04-02", rest[:20] + finer)
     assert (summary.loaded, summary.rejected) == (20, {"pile": 4})
     assert "--keep-piles" in " ".join(summary.notes)
     assert on("2024-04-03", rest[:20] + stations[::25], keeps_piles=True).rejected == {}

@@ -5,10 +5,11 @@ as $$
 declare
     v_rejected bigint;
 begin
+    -- Compare to about a metre, because a later export may have more decimals.
     update core.crime_candidates as c set action = 'rejected', reason = 'pile'
     from jsonb_to_recordset(p_placeholders) as p (lon float8, lat float8, category text)
-    where p_placeholders <> '[]' and c.action = 'loaded' and st_x(c.geom) = p.lon and st_y(c.geom) = p.lat
-        and c.category = coalesce(p.category, c.category);
+    where p_placeholders <> '[]' and c.action = 'loaded' and c.category = coalesce(p.category, c.category)
+        and round(1e5 * st_x(c.geom)) = round(1e5 * p.lon) and round(1e5 * st_y(c.geom)) = round(1e5 * p.lat);
     get diagnostics v_rejected = row_count;
     return v_rejected + core.reject_marked_crimes(p_placeholders);
 end
