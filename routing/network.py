@@ -18,7 +18,7 @@ The search needs integer costs, so each length is multiplied by up to this facto
 rounded.
 """
 _LARGEST = 13_000
-"""The maximum cost of one metre at a search risk of 1.
+"""The maximum cost of one metre at the highest risk.
 
 The scale factor is lowered if needed to respect this cap, so that even a walk of 160 km costs less
 than `NEVER`, the cost that marks a closed arc.
@@ -137,7 +137,7 @@ class Network:
                 + self.street_density[links] * hour.street_factors[place]
             )
             found = np.where(known & ~np.isnan(sums), sums, hour.mean_risk)
-        weight, share_of_mean, highest = (2, 0.5, 2) if hour.is_proven else (1, 0, 1)
+        weight, share_of_mean, highest = (1.5, 0.4, 1.5) if hour.is_proven else (1, 0, 1)
         lowest = hour.mean_risk * np.where(self.is_known[links], share_of_mean, 1)
         risk: Floats = weight * np.clip(found, lowest, highest)
         return risk
@@ -151,10 +151,10 @@ class Network:
         is_dark: bool = False,
     ) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
-        crossing, traffic = self.crossing_penalty[links], self.base_penalty[links]
+        crossing = self.crossing_penalty[links]
         night = self.night_penalty[links] if is_dark else 0
-        risk = self.risk(week_hour, links) * (1 + 8 * crossing + traffic + 2 * night * night**2)
-        risk += crossing + traffic + night
+        risk = self.risk(week_hour, links) * (1 + 8 * crossing + night) + crossing
+        risk += self.base_penalty[links] + night
         units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
         costs: Floats = units * self.length_m[links] * (1 + aversion * risk)
         costs[self.is_threshold[links]] += units * _THRESHOLD_M * (1 + aversion)

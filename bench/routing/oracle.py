@@ -10,8 +10,8 @@ _QUERY = """
 with link as (
     select l.*, l.length_m * (1 + %(aversion)s * (l.base_penalty::float8 + l.crossing_penalty
         + %(dark)s * (l.night_penalty::float8 + l.quiet_penalty)
-        + (1 + 8 * l.crossing_penalty::float8 + l.base_penalty
-            + %(dark)s * 2 * (l.night_penalty::float8 + l.quiet_penalty) ^ 3) * core.search_risk(
+        + (1 + 8 * l.crossing_penalty::float8
+            + %(dark)s * (l.night_penalty::float8 + l.quiet_penalty)) * core.search_risk(
         l, t.all_factors, t.street_factors, t.mean_risk, core.risk_verdict(l.city_id))))
         + 20000 * (1 + %(aversion)s::float8) * l.is_threshold::integer as cost
     from core.road_links as l cross join core.risk_terms(%(city_id)s, %(at)s) as t
@@ -45,9 +45,8 @@ walks as (
             from (
                 select l.*, l.length_m * (1 + %%s * (l.base_penalty::float8 + l.crossing_penalty
                     + %%s * (l.night_penalty::float8 + l.quiet_penalty)
-                    + (1 + 8 * l.crossing_penalty::float8 + l.base_penalty
-                        + %%2$s * 2 * (l.night_penalty::float8 + l.quiet_penalty) ^ 3
-                    ) * core.search_risk(
+                    + (1 + 8 * l.crossing_penalty::float8
+                        + %%2$s * (l.night_penalty::float8 + l.quiet_penalty)) * core.search_risk(
                     l, t.all_factors, t.street_factors, t.mean_risk, core.risk_verdict(l.city_id))))
                     + 20000 * (1 + %%s) * l.is_threshold::integer as cost
                 from core.road_links as l cross join core.risk_terms(%%s, %%L) as t

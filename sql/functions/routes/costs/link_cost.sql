@@ -2,14 +2,12 @@ create or replace function core.link_cost(p_link core.road_links, p_risk float8,
 language sql immutable parallel safe security invoker
 as $$
 -- Every metre of a detour costs more where the risk is high. A crossing must do so too, or it would be worth only a
--- quarter of the detour in a city with crime data. So must fast roads and isolated ways, or walks would take the
--- highways and parks of risky districts. The cube confines that to the loneliest ways: a park counts its risk
--- three times, and a service road little more than once.
--- p_risk occurs once, because a costly argument that is used twice prevents inlining.
+-- quarter of the detour in a city with crime data. So must an isolated way, or walks would cut through the parks of
+-- risky districts. p_risk occurs once, because a costly argument that is used twice prevents inlining.
 select p_link.length_m * (1 + p_aversion * (
     p_risk * (
-        1 + 8 * p_link.crossing_penalty::float8 + p_link.base_penalty
-        + case when p_is_dark then 2 * (p_link.night_penalty::float8 + p_link.quiet_penalty) ^ 3 else 0 end)
+        1 + 8 * p_link.crossing_penalty::float8
+        + case when p_is_dark then p_link.night_penalty::float8 + p_link.quiet_penalty else 0 end)
     + p_link.crossing_penalty + p_link.base_penalty
     + case when p_is_dark then p_link.night_penalty::float8 + p_link.quiet_penalty else 0 end))
 + core.threshold_cost(p_link.is_threshold, p_aversion)
