@@ -80,8 +80,17 @@ def test_small_later_files_do_not_load_known_placeholders(imported, grade):
     summary = on("2024-04-02", rest[:20] + finer)
     assert (summary.loaded, summary.rejected) == (20, {"pile": 4})
     assert "--keep-piles" in " ".join(summary.notes)
-    assert on("2024-04-03", rest[:20] + stations[::25], keeps_piles=True).rejected == {}
+    assert on("2024-04-02", rest[:20] + finer, keeps_piles=True).rejected == {}
     assert on("2024-04-04", rest[:20] + stations[::25]).rejected == {}
+
+
+def test_the_summary_counts_earlier_crimes_on_newly_found_placeholders(imported):
+    stations, rest = crimes([25] * 4), crimes([1] * 300)
+    earlier = [row | {"date": "2024-02-01"} for row in rest[:20] + stations[::25]]
+    imported(earlier, dry_run=False)
+    notes = imported(rest + stations, dry_run=False).notes
+    assert "Earlier files have left crimes on these points: 4." in " ".join(notes)
+    assert imported(earlier).removed == 4
 
 
 REAL = {
@@ -186,6 +195,13 @@ def test_a_column_of_hours_that_was_blank_is_read_once_it_is_filled(imported):
     imported([row | {"time": ""} for row in rows], dry_run=False)
     summary = imported(rows)
     assert (summary.loaded, summary.removed, summary.without_hour) == (60, 60, 0)
+
+
+def test_a_file_that_adds_both_hours_and_ids_does_not_double_its_crimes(imported):
+    rows = crimes([1] * 60)
+    imported([row | {"time": ""} for row in rows], dry_run=False)
+    summary = imported([row | {"id": f"A{n}"} for n, row in enumerate(rows)])
+    assert (summary.loaded, summary.removed) == (60, 60)
 
 
 def test_a_late_report_does_not_replace_a_crime_without_an_hour(imported):

@@ -78,6 +78,13 @@ def test_a_city_with_few_crimes_keeps_the_default_until_it_has_enough(db):
     assert proof(db) == ("too few crimes", None, None)
 
 
+def test_a_city_is_tested_again_after_its_crimes_are_corrected(db):
+    assaults(db, 546, at_corners)
+    db.execute("delete from core.crime_data")
+    assaults(db, 546, anywhere)
+    assert proof(db)[0] == "chance"
+
+
 def test_crimes_of_one_date_cannot_be_tested(db):
     assaults(db, 300, at_corners, range(1))
     assert proof(db) == ("too few crimes", None, None)

@@ -14,7 +14,9 @@ with days as materialized (
     where c.action in ('loaded', 'replaced', 'unchanged') and c.time_precision <> 'month'
         and exists (select from core.crime_loads as l where l.city_id = p_load.city_id)
     group by c.source, date_trunc('day', c.occurred_at, p_load.time_zone)
-    having bool_or(c.action = 'loaded' and core.has_digest_id(c.source_id))
+    having bool_or(c.action = 'loaded' and (core.has_digest_id(c.source_id) or exists (
+        select from core.crime_loads as o where o.publisher = p_load.publisher and not o.columns ? 'id'
+    )))
 ),
 
 stored as materialized (

@@ -17,7 +17,7 @@ with mix as materialized (
     group by st_x(c.geom), st_y(c.geom), c.category
 ),
 
--- Shops and car parks, where one kind of crime prevails, come in all sizes. They would hide the gap that is sought here.
+-- Shops and car parks, where one kind of crime prevails, come in all sizes. They would hide the gap.
 sizes as materialized (
     select p.size, sum(p.size) as crimes, count(*) as points
     from (

@@ -55,7 +55,7 @@ begin
         where p.is_rejected
     ) into v_notes, v_placeholders;
 
-    v_notes := v_notes || array(
+    v_notes := v_notes || core.stored_piles_notes(v_placeholders) || array(
         select format(
             'Rows on placeholders that an earlier file has shown: %s. '
             'They are rejected. If they happened there, add --keep-piles', r.crimes

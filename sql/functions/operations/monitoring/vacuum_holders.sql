@@ -63,7 +63,7 @@ aged as (
         greatest(age(h.own_id), age(h.snapshot_id)) as transactions,
         clock_timestamp() - h.since as duration,
         -- Even a new snapshot reaches back to the oldest open writer. Only that writer is to blame.
-        exists (select from holders as w where w.own_id = h.snapshot_id and w.holder <> h.holder) as is_bystander
+        exists(select from holders as w where w.own_id = h.snapshot_id and w.holder <> h.holder) as is_bystander
     from holders as h
 )
 
