@@ -44,7 +44,7 @@ def test_an_operators_phrases_are_kept_and_those_that_no_longer_act_are_named(db
     db.execute("""insert into core.reply_phrases (phrase, language, meaning, sender) values
         ('ik ben thuis', 'nl', 'home', 'walker'), ('bedankt', 'nl', 'filler', 'anybody'),
         ('ze belde', 'nl', 'met', 'contact'), ('hoi, binnen', 'nl', 'home', 'walker');
-        delete from core.migrations where number = 87""")
+        update core.migrations set finished_at = null where number = 87""")
     db.commit()
     list(command.apply(conninfo(db)))
     warnings = [line for line in capsys.readouterr().err.splitlines() if "no longer acts" in line]

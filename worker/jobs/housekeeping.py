@@ -24,8 +24,7 @@ _DELETING_S = 30
 def sweep_access() -> None:
     """Send the notices about access that have waited, reset codes, and ask contacts to confirm."""
     for _ in range(_ACCESS_TURNS):
-        if not database.call_retrying("sweep_access", None, _ACCESS_AT_ONCE):
-            break
+        database.call_retrying("sweep_access", None, _ACCESS_AT_ONCE)
 
 
 @app.task(name="sweep_reports")

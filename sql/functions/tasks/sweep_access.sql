@@ -1,5 +1,5 @@
 create or replace function tasks.sweep_access(p_now timestamptz default null, p_limit integer default 50)
-returns boolean
+returns void
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$

@@ -137,7 +137,7 @@ def test_the_sweep_of_access_locks_few_walkers_and_does_not_wait_with_them(
     other.rollback()
     for walkers, is_more in ((5, True), (2, False)):
         with db.transaction():
-            assert db.execute("select tasks.sweep_access(null, 5)").fetchone() == (is_more,)
+            assert db.execute("select ops.sweep_access(now(), 5)").fetchone() == (is_more,)
             assert db.execute(OWN_LOCKS).fetchone() == (walkers,)
 
 
