@@ -93,7 +93,8 @@ def _upload(town: MeteredTown, zoe: Walker) -> None:
     key = _digest(zoe.ids["key"])
     town.run("tasks.track_url_for", key)
     for name in ("core.route_reports", "core.store_reports"):
-        town.rehearse(name, [key], ["osmand"], [False], [[zoe.position()]])
+        # In a list of bytes, psycopg's `sql.quote` would double a byte that is an apostrophe.
+        town.rehearse(name, [rf"\x{key.hex()}"], ["osmand"], [False], [[zoe.position()]])
 
 
 def _escalate(town: MeteredTown) -> None:
