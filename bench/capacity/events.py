@@ -1,4 +1,4 @@
-"""What happens during the long night, beside the crowd's calls.
+"""The events of the long night, which run beside the crowd's calls.
 
 An event checks its own outcome, and raises an exception if it has not done its work.
 """

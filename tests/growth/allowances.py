@@ -1,4 +1,4 @@
-"""What may grow, and what is not measured, each with its reason."""
+"""Lists the calls and jobs that may grow or are not measured, each with its reason."""
 
 EVERYTHING = "*"
 _CURRENT = "live_positions live_changes"

@@ -98,7 +98,7 @@ class Veteran(Walker):
         tables = ("users", "contacts", "contact_links", "alert_settings")
         user_id = aged.user_id(aged.HEAVY)
         town.arrange(";".join(f"delete from {one} where user_id = '{user_id}'" for one in tables))
-        # What she did in the last 24 hours is current, not history, and calls may read it.
+        # Calls may read her walks of the last 24 hours, so move those into the past.
         town.arrange(f"""
             delete from idempotency_keys where caller_id = '{user_id}';
             update journey_shares set expires_at = created_at

@@ -1,4 +1,4 @@
-"""Who did what, when and where: the tables from which the filler's statements select.
+"""Builds the tables of people and their history, from which the filler's statements select.
 
 Each row stands for a person, a sign-in, a walk or an alert. It has a number `n`, an `id`, its
 `person` with the id `u`, a time `at`, and a place `lon`, `lat`. Rows are in the order of time.

@@ -11,7 +11,8 @@ begin
         select s.user_id from core.alert_settings as s
         where (s.reset_due_at is not null or s.is_reset_held) and (
             s.reset_due_at <= p_now and not core.shows_open_alert(s.user_id, null)
-            or s.is_reset_held and (s.kept_cancel_digest is null or not exists (select from core.open_duress_alerts(s.user_id)))
+            or s.is_reset_held
+            and (s.kept_cancel_digest is null or not exists (select from core.open_duress_alerts(s.user_id)))
         )
         order by s.is_reset_held, s.reset_due_at
         limit 200

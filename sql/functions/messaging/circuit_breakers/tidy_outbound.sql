@@ -31,7 +31,8 @@ begin
         select o.ctid from core.taken_replies as o
         -- A poll that has fallen behind would process a forgotten reply again.
         where o.taken_at < now() - interval '1 day' and not exists (
-            select from core.reply_looks as l where l.provider = o.provider and l.seen_until <= o.taken_at + interval '1 day'
+            select from core.reply_looks as l
+            where l.provider = o.provider and l.seen_until <= o.taken_at + interval '1 day'
         )
         order by o.taken_at limit p_limit for update skip locked
     ));

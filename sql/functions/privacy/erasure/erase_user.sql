@@ -22,7 +22,8 @@ begin
             hint = 'Run `saferoute users erase`, which can also change the archive files.';
     end if;
 
-    return query select s.relation, s.leaf, s.removed from core.erase_step(v_erasure_id, p_user_id, p_limit, p_turn) as s;
+    return query
+    select s.relation, s.leaf, s.removed from core.erase_step(v_erasure_id, p_user_id, p_limit, p_turn) as s;
 end
 $$;
 

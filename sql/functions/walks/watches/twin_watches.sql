@@ -9,7 +9,8 @@ as $$
 begin
     return query
     select w.* from core.watches as w
-    where w.user_id = p_watch.user_id and w.journey_id <> p_watch.journey_id and w.ended_at is null and w.state <> 'planned'
+    where w.user_id = p_watch.user_id and w.journey_id <> p_watch.journey_id
+        and w.ended_at is null and w.state <> 'planned'
         and core.metres_apart(st_transform(w.destination_m, 4326), st_transform(p_watch.destination_m, 4326)) <= 100
         -- A walk that began after she had got there is a new one.
         and w.starts_at <= least(p_watch.arriving_since, p_watch.ended_at, 'infinity')
