@@ -3,6 +3,7 @@
 import pytest
 
 from ops.database.schema import sources
+from ops.database.schema.upgrade import Patience
 from tests.migration.checkout import Checkout
 
 RATE = """\
@@ -54,6 +55,18 @@ def test_dependent_objects_survive_a_change_of_a_function_signature(
     assert checkout.query("select polname from pg_policy") == [("long",)]
     assert checkout.query("select count(*) from pg_proc where proname = 'rate'") == [(1,)]
     assert checkout.migrate() == []
+
+
+@pytest.mark.parametrize(("before", "after"), [("integer", "text"), ("text)", "text, p_n bigint)")])
+def test_a_new_signature_locks_no_table_if_nothing_depends_on_the_function(
+    checkout: Checkout, before: str, after: str
+) -> None:
+    text = RATE.format(type="integer").replace("core.rate", "core.alone")
+    checkout.write("functions/alone.sql", text)
+    checkout.migrate()
+    checkout.write("functions/alone.sql", text.replace(before, after))
+    with checkout.locked("core.cities"):
+        assert checkout.migrate(patience=Patience(attempts=1)) == ["sql/functions/alone.sql"]
 
 
 def test_a_column_can_be_removed_from_a_view_that_another_view_uses(checkout: Checkout) -> None:

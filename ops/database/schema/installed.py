@@ -125,17 +125,22 @@ def obsolete(connection: psycopg.Connection, found: Sequence[Source]) -> list[st
     return sorted(_recorded_objects(connection) - _created_objects(found))
 
 
-def run(connection: psycopg.Connection, changed: Sequence[Source], deferred: set[str]) -> None:
-    """Rerun these files. The caller must have opened a transaction.
+def run(
+    connection: psycopg.Connection,
+    changed: Sequence[Source],
+    every: Sequence[Source],
+    deferred: set[str],
+) -> None:
+    """Rerun the files that have changed. The caller must have opened a transaction.
 
     The indexes in `deferred` are left to a migration, which builds them without blocking writers.
     """
     before: list[tuple[str, int]] = connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()
-    every = sources.files()
     ours = _recorded_objects(connection) | _created_objects(every)
     found = changed
     # Make up to three passes. Dropping an object may cascade to other objects from `sql/`, which
-    # the next pass recreates, and recreating them may require further drops.
+    # the next pass recreates, and recreating them may require further drops. Such a pass locks
+    # every table that has a policy or trigger.
     for _ in range(3):
         if not _run_all(connection, found, before, ours, deferred):
             break
@@ -194,7 +199,7 @@ def _run_all(
     ours: set[str],
     deferred: set[str],
 ) -> bool:
-    """Run the files. Return whether anything had to be dropped."""
+    """Run the files. Return whether another pass is needed."""
     first = [_run(connection, source, ours, deferred) for source in found if not source.is_last]
     old = _drop_old_functions(connection, before, ours)
     last = [_run(connection, source, ours, deferred) for source in found if source.is_last]
@@ -204,7 +209,7 @@ def _run_all(
 def _run(
     connection: psycopg.Connection, source: Source, ours: set[str], deferred: set[str]
 ) -> bool:
-    """Run one file. Return whether old functions or views had to be dropped to make it succeed."""
+    """Run one file, and drop what it cannot replace. Return whether another pass is needed."""
     role = f"set local role {source.role}"
     script = _without(source.text, deferred)
     if source.has_tables:
@@ -221,11 +226,12 @@ def _run(
         return False
     except _CANNOT_REPLACE:
         connection.execute("rollback to file")
+    needs_pass = False
     for kind, name in map(_kind_and_name, source.makes):
         if kind in ("function", "procedure", "view"):
-            _drop_old(connection, kind, name, ours)
+            needs_pass |= _drop_old(connection, kind, name, ours)
     _execute(connection, source, text)
-    return True
+    return needs_pass
 
 
 def _run_what_is_new(connection: psycopg.Connection, source: Source, script: str) -> None:
@@ -270,7 +276,7 @@ def _drop_old_functions(
 ) -> bool:
     """Drop the old version of each function whose arguments changed.
 
-    Return whether any was dropped.
+    Return whether another pass is needed.
 
     If the arguments differ, `create or replace` adds an overload and keeps the old function.
     `before` has the name and OID of each function before the files were run. If a DBA has
@@ -279,15 +285,18 @@ def _drop_old_functions(
     now = set(connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall())
     renewed = {name for name, _ in now.difference(before)}
     old = [oid for name, oid in dict(before).items() if name in renewed and (name, oid) in now]
+    needs_pass = False
     for oid in old:
         row = connection.execute("select %s::regprocedure::text", [oid]).fetchone()
         assert row is not None
-        _drop_old(connection, "function", row[0], ours)
-    return bool(old)
+        needs_pass |= _drop_old(connection, "function", row[0], ours)
+    return needs_pass
 
 
-def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[str]) -> None:
+def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[str]) -> bool:
     """Drop a function or view, together with the objects from `sql/` that depend on it.
+
+    Return whether another pass is needed, to restore those objects or the grants on a view.
 
     `ours` lists the objects from `sql/`. If any other object depends on the function or view, raise
     OperatorError and drop nothing. Policies and triggers in our schemas are assumed to come from
@@ -300,7 +309,7 @@ def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[st
     )
     row = connection.execute(f"select {find}(%s)::oid".encode(), [name]).fetchone()
     if row is None or row[0] is None:
-        return
+        return False
     found = connection.execute(_DEPENDENTS, {"classid": catalogue, "objid": row[0]}).fetchall()
     for users_catalogue, description, user in found:
         table = _ON_TABLE.search(user or "")
@@ -310,6 +319,7 @@ def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[st
                 "first, and create it again afterwards"
             )
     connection.execute(f"drop {kind} {name} cascade".encode())
+    return kind == "view" or bool(found)
 
 
 def _recorded_objects(connection: psycopg.Connection) -> set[str]:

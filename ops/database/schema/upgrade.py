@@ -51,6 +51,8 @@ class State:
     """Files of `sql/` that must be run again."""
     obsolete: list[str]
     """Objects that no file of `sql/` creates any more, such as `function core.geohash_box`."""
+    files: Sequence[Source] = ()
+    """All files of `sql/`, so that they need not be read again while calls wait for a lock."""
 
 
 @dataclass(frozen=True)
@@ -159,12 +161,12 @@ def state_of(connection: psycopg.Connection, found: Sequence[Migration]) -> Stat
     pending = [migration for migration in found if migration.number not in finished]
     files = sources.files()
     if not _exists(connection, "core.installed_files"):
-        return State(False, applied, pending, files, [])
+        return State(False, applied, pending, files, [], files)
     outdated, obsolete = (
         installed.outdated(connection, files),
         installed.obsolete(connection, files),
     )
-    return State(False, applied, pending, outdated, obsolete)
+    return State(False, applied, pending, outdated, obsolete, files)
 
 
 def due(state: State, phase: str | None) -> list[Step]:
@@ -179,7 +181,7 @@ def due(state: State, phase: str | None) -> list[Step]:
         steps[migration.phase].append(step)
     if state.outdated:
         deferred = {name for migration in state.pending for name in migration.indexes}
-        act = partial(installed.run, changed=state.outdated, deferred=deferred)
+        act = partial(installed.run, changed=state.outdated, every=state.files, deferred=deferred)
         names = [f"sql/{source.name}".removeprefix("sql/../") for source in state.outdated]
         made = [each for source in state.outdated for each in source.makes]
         steps["pre"].append(Step(_files_label(names), act, names, joins=True, replaces=made))
