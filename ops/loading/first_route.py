@@ -45,12 +45,12 @@ order by greatest(1000 - metres, metres - 2000, 0), density desc
 limit 10
 """
 _HAZARDS = (
-    ("isolated_m", "isolated", " m", "less isolation"),
-    ("fast_road_m", "fast roads", " m", "less fast road"),
-    ("unmarked_crossings", "unmarked crossings", "", "fewer unmarked crossings"),
-    ("forbidden_crossings", "forbidden crossings", "", "fewer forbidden crossings"),
+    ("isolated_m", "isolated", " m", "isolation"),
+    ("fast_road_m", "fast roads", " m", "fast road"),
+    ("unmarked_crossings", "unmarked crossings", "", "unmarked crossings"),
+    ("forbidden_crossings", "forbidden crossings", "", "forbidden crossings"),
 )
-"""The hazards besides crime, each with its property, heading, unit and advantage."""
+"""The hazards besides crime, each with its property, heading, unit and name in a sentence."""
 
 
 @dataclass(frozen=True)
@@ -152,14 +152,19 @@ def _table(walks: list[dict[str, Any]]) -> Table:
 
 def _comparison(walk: dict[str, Any], other: dict[str, Any]) -> str:
     """Return a sentence that says what `walk` gains and loses by being longer than `other`."""
-    gains = [advantage for name, _, _, advantage in _HAZARDS if walk[name] < other[name]]
-    loss = ""
+    gains, losses = [], []
+    for name, _, unit, hazard in _HAZARDS:
+        if round(walk[name]) < round(other[name]):
+            gains.append(f"{'less' if unit else 'fewer'} {hazard}")
+        elif round(walk[name]) > round(other[name]):
+            losses.append(f"more {hazard}")
     if walk["covered_share"] and walk["exposure"] > other["exposure"]:
-        loss = ", but more exposure to crime"
+        losses.insert(0, "more exposure to crime")
     elif "less_crime" in walk["advantages"] and "shortest" in other["label"]:
         gains.insert(0, f"{1 - walk['exposure'] / other['exposure']:.0%} less exposure to crime")
     elif "safest" in walk["label"] and walk["exposure"] < other["exposure"]:
         gains.insert(0, "less exposure to crime")
+    loss = f", but {' and '.join(losses)}" if losses else ""
     return (
         f"The {walk['label'].split()[-1]} walk is {walk['length_m'] - other['length_m']:,.0f} m "
         f"longer than the {other['label'].split(',')[0]} one, and has "

@@ -18,6 +18,6 @@ $$;
 
 alter function api.safest_departure(float8, float8, float8, float8, timestamptz, integer, float8) owner to saferoute_api;
 comment on function api.safest_departure(float8, float8, float8, float8, timestamptz, integer, float8) is
-'Find the safest time to leave. It compares the safest walk at depart_at with the safest walk at each of the following full hours. `hours` (1 to 12) is how many hours to try. max_detour limits the length, as in safe_routes. In the response, departures lists every time that was compared, and best is the one with the least exposure (length weighted by risk). best is null if no crime source covers the walk.';
+'Find the safest time to leave. It compares the safest walk at depart_at with the safest walk at each of the following full hours. `hours` (1 to 12) is how many hours to try. max_detour limits the length, as in safe_routes. In the response, departures lists every time that was compared, and best is the one with the least exposure (length weighted by risk). best is null if no crime source covers the walk, or if the city''s risk map has failed its test.';
 grant execute on function api.safest_departure(float8, float8, float8, float8, timestamptz, integer, float8)
 to web_anon, authenticated, integrator;

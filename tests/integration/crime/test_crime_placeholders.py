@@ -57,6 +57,12 @@ def test_any_number_of_unmarked_placeholders_is_rejected(imported, sizes):
     assert (summary.loaded, summary.rejected) == (460, {"pile": sum(sizes)})
 
 
+def test_the_summary_names_each_rejected_point(imported):
+    piles = crimes([25] * 4)
+    notes = " ".join(imported(crimes([1] * 400) + piles).notes)
+    assert all(row["lat"][:6] in notes for row in piles)
+
+
 def test_a_shop_among_placeholders_counts(imported):
     rows = crimes([1] * 300 + [30] * 12) + crimes([40], ["Shoplifting"])
     assert imported(rows).rejected == {"pile": 360}
@@ -202,6 +208,21 @@ def test_a_file_that_adds_both_hours_and_ids_does_not_double_its_crimes(imported
     imported([row | {"time": ""} for row in rows], dry_run=False)
     summary = imported([row | {"id": f"A{n}"} for n, row in enumerate(rows)])
     assert (summary.loaded, summary.removed) == (60, 60)
+
+
+def test_a_file_that_adds_the_hours_of_one_kind_does_not_double_it(imported):
+    rest, shootings = crimes([1] * 200), crimes([1] * 14, ["Shooting"])
+    imported([row | {"time": ""} for row in rest + shootings], dry_run=False)
+    summary = imported(shootings)
+    assert (summary.loaded, summary.removed) == (14, 14)
+
+
+def test_the_summary_warns_of_crimes_that_return_with_only_their_month(imported):
+    rows = crimes([1] * 60) + crimes([1] * 5, date="2024-04-09")
+    imported(rows, dry_run=False)
+    months = [row | {"date": row["date"][:7]} for row in rows]
+    assert "probably count twice" in " ".join(imported(months).notes)
+    assert "count twice" not in " ".join(imported([row | {"time": "7:13"} for row in rows]).notes)
 
 
 def test_a_late_report_does_not_replace_a_crime_without_an_hour(imported):

@@ -136,7 +136,7 @@ begin
     from judged as j
     where c.action = 'removed' and c.source = j.source and c.source_id = j.source_id;
 
-    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(v_zone)
+    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(v_zone) || core.doubled_crimes_notes(v_zone)
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
         and exists (select from core.crime_candidates as c where c.action = 'kept');
     delete from core.crime_candidates as c where c.action = 'kept';

@@ -70,7 +70,9 @@ judged as (
         s.*, p.has_row and p.is_retimed as is_retimed,
         avg(coalesce(p.has_row, true)::integer) over (
             partition by s.source, date_trunc('month', s.occurred_at, p_load.time_zone)
-        ) >= 0.8 as is_file_whole
+        ) >= 0.8 as is_file_whole,
+        avg(coalesce(p.has_row, true)::integer) over (partition by s.source, lower(s.published_category)) >= 0.8
+        and count(*) filter (where p.has_row and p.is_retimed) over (partition by s.source) >= 10 as is_kind_whole
     from stored as s
     left join paired as p on s.source = p.source and s.source_id = p.source_id and not p.is_new
 ),
@@ -87,7 +89,7 @@ missing as (
     insert into core.crime_candidates (source, source_id, published_at, action, reason, stood_at, stood_in)
     select j.source, j.source_id, j.occurred_at as published_at, 'removed', 'superseded', j.occurred_at, j.cell
     from judged as j
-    where j.is_retimed and j.is_file_whole and j.action is null
+    where j.is_retimed and (j.is_file_whole or j.is_kind_whole) and j.action is null
     returning 1
 )
 
@@ -100,4 +102,5 @@ $$;
 
 comment on function core.supersede_retimed_crimes(core.crime_loads) is
 'Marks a stored crime without a publisher''s id for removal if a new row has its day, place and kind, and one of the '
-'two lacks the hour. The file must have 80 % of the stored crimes of those days, or the row may be another crime.';
+'two lacks the hour. The file must have 80 % of the stored crimes of those days, or the row may be another crime. '
+'If ten rows match, 80 % of the crimes of that kind are enough.';

@@ -39,8 +39,9 @@ begin
         select format(
             '%s crimes%s lie on %s (latitude, longitude): %s',
             sum(p.crimes), ' of the category ' || p.category,
-            case when count(*) = 1 then 'one point, ' else count(*) || ' points, of which the busiest is ' end
-            || (array_agg(round(p.lat::numeric, 5) || ', ' || round(p.lon::numeric, 5) order by p.crimes desc, p.lon))[1],
+            case when count(*) = 1 then 'one point, ' else count(*) || ' points, of which the busiest are ' end || array_to_string(
+                (array_agg(round(p.lat::numeric, 5) || ', ' || round(p.lon::numeric, 5) order by p.crimes desc, p.lon))[:10], '; '
+            ),
             case
                 when p.is_rejected then 'that looks like a police station or a stand-in for unknown addresses, so they are rejected. If they happened there, add --keep-piles'
                 else 'they count there. Check that this is not a police station or a stand-in for unknown addresses'

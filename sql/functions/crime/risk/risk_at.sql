@@ -31,7 +31,7 @@ begin
         'local_time', to_char(p_at at time zone v_city.time_zone, 'YYYY-MM-DD"T"HH24:MI'),
         'data_from', lower(v_period),
         'data_until', upper(v_period),
-        'notice', case when v_is_known then core.chance_notice(v_city.city_id) end
+        'notice', case when v_is_known then core.risk_notice(v_city.city_id) end
     );
 end
 $$;

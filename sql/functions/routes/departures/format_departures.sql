@@ -43,7 +43,8 @@ begin
         select json_build_object(
             'city', v_city.name,
             'time_zone', v_city.time_zone,
-            'best', case when max(t.known_m) > 0 then (array_agg(t.walk order by t.cost, t.n) filter (where t.is_advisable))[1] end,
+            'best', case when max(t.known_m) > 0 and core.risk_verdict(v_city.city_id) is distinct from 'chance'
+                then (array_agg(t.walk order by t.cost, t.n) filter (where t.is_advisable))[1] end,
             'notice', nullif(concat_ws(' ', core.violence_notice(v_city.city_id, v_streets), case
                 when coalesce(max(t.known_m), 0) = 0 then 'No source of crime data covers this walk: no hour is known to be safer.'
                 when not bool_or(t.is_advisable) then 'The way is closed now, and opens only between midnight and sunrise: no hour is advised.'

@@ -11,8 +11,8 @@ begin
     return array_remove(array[
         case
             when not (core.has_reliable_risk(p_route) and core.has_reliable_risk(p_shortest)) then null
-            when v_gap = 'clear' then 'less_crime'
-            when v_gap = 'small' then 'slightly_less_crime'
+            when v_gap = 'clear' and p_route.risk_verdict is distinct from 'too few crimes' then 'less_crime'
+            when v_gap in ('clear', 'small') then 'slightly_less_crime'
         end,
         case when core.is_isolation_notable(v_isolated_m) or v_isolated_m >= v_trade_m then 'less_isolation' end,
         case

@@ -11,6 +11,7 @@ begin
         case
             when v_gap = 'negligible' then 'slightly '
             when v_gap = 'clear' and core.has_reliable_risk(p_route) and p_shortest.exposure_m >= 10
+                and p_route.risk_verdict is distinct from 'too few crimes'
                 then round(100 * (p_route.exposure_m / p_shortest.exposure_m - 1)) || ' % '
         end,
         'more reported crime than the shortest',

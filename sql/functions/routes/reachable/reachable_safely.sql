@@ -69,7 +69,7 @@ begin
             'city', v_city.name,
             'local_time', to_char(v_clock, 'YYYY-MM-DD"T"HH24:MI'),
             'is_dark', v_is_dark,
-            'notice', core.chance_notice(v_city.city_id),
+            'notice', core.risk_notice(v_city.city_id),
             'minutes', p_minutes,
             'listed_minutes', (select least(p_minutes, floor(l.below_m / core.walking_speed() / 6) / 10) from listed as l),
             'start_distance_m', round(v_start.distance_m::numeric, 1),

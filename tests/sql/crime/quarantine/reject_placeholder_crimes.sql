@@ -85,7 +85,7 @@ select pg_temp.fresh();
 update file set kind = 'rape', x = '13.35', y = case when n % 2 = 0 then '52.4444' else '52.4555' end
 where n < 41;
 select matches(
-    pg_temp.import('masked') -> 'notes' ->> 0, '^41 crimes of the category sexual offence lie on 2 points, of which the busiest is 52.44440, 13.35000', 'the notes name the points, such as police stations, at which implausibly many sexual offences are placed (piles)'
+    pg_temp.import('masked') -> 'notes' ->> 0, '^41 crimes of the category sexual offence lie on 2 points, of which the busiest are 52.44440, 13.35000', 'the notes name the points, such as police stations, at which implausibly many sexual offences are placed (piles)'
 );
 select is((
     select count(*) from core.crime_data

@@ -1,5 +1,5 @@
 -- The safest walk has more exposure than the shortest only for a reason that it names.
-select plan(14);
+select plan(18);
 
 select tests.add_town();
 select tests.add_street(1, 'Short Cut', 0, 0, 600, 0, 0.1);
@@ -50,9 +50,14 @@ select alike(tests.routes(0, 0, 600, 0) ->> 'notice', '%no better than chance%',
 select alike(core.risk_at(tests.town_point(0, 0), now()) ->> 'notice', '%than chance%', 'so does the risk of a place');
 select alike(api.reachable_safely(st_x(p), st_y(p)) ->> 'notice', '%than chance%', 'so does the reachable area')
 from tests.town_point(0, 0) as p;
+select is(api.safest_departure(st_x(p), st_y(p), st_x(q), st_y(q)) ->> 'best', null, 'nobody is advised to wait')
+from tests.town_point(0, 0) as p, tests.town_point(600, 0) as q;
 
 update core.risk_tests set verdict = 'too few crimes';
 select is(pg_temp.safest('cautions'), '["untested"]', 'a map of few crimes comes with a caution');
+select is(pg_temp.safest('advantages'), '["slightly_less_crime"]', 'such a map claims no percentage');
+select alike(tests.routes(0, 0, 600, 0) ->> 'notice', '%too little data%', 'apps that know no cautions get a notice');
+select alike(core.risk_at(tests.town_point(0, 0), now()) ->> 'notice', '%too little data%', 'so does a place');
 
 update core.risk_tests set verdict = 'predicts', kernel_m = 90;
 select pg_temp.make('Short Cut', 3, 0);
