@@ -95,6 +95,8 @@ def maintain(
             for what, step in steps.items():
                 with upkeep.noting_failure(problems, what):
                     step()
+            if problems:
+                maintenance.record_problems(connection, problems)
     if as_json:
         console.show([asdict(run) for run in runs], as_json)
     else:

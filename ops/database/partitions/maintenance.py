@@ -86,6 +86,15 @@ def maintain_set(
     return run
 
 
+def record_problems(connection: psycopg.Connection, problems: list[str]) -> None:
+    """Add the failures of later steps to the newest run, where the health checks find them."""
+    connection.execute(
+        "update core.maintenance_runs set problem = concat_ws('; ', problem, %s::text)"
+        " where run_id = (select max(run_id) from core.maintenance_runs)",
+        ["; ".join(problems)],
+    )
+
+
 def _premake(connection: psycopg.Connection, entry: PartitionSet) -> int:
     def attempt() -> int:
         row = connection.execute("select core.premake(%s::regclass)", [entry.parent]).fetchone()

@@ -13,6 +13,10 @@ select m.definition, m.invalid::text[]
 from core.periods('core.journey_points') as p, core.missing_walker_indexes(p.period) as m
 where p.upper_bound <= now() order by p.lower_bound desc
 """
+_OLD_TRANSACTIONS = """
+select string_agg(pid::text, ', ' order by xact_start) from pg_stat_activity
+where datname = current_database() and xact_start < now() - make_interval(secs => %s)
+"""
 
 
 def build(connection: psycopg.Connection, patience: float) -> None:
@@ -31,9 +35,10 @@ def build(connection: psycopg.Connection, patience: float) -> None:
                 connection.execute(f"drop index concurrently {index}")
             connection.execute(f"create index concurrently {definition}")
     except psycopg.errors.LockNotAvailable as error:
+        [[pids]] = connection.execute(_OLD_TRANSACTIONS, [patience])
         raise OperatorError(
             f"a finished day of positions was not indexed, because a transaction lasted over "
-            f"{patience:g} s: find it in pg_stat_activity. The next run tries again"
+            f"{patience:g} s (process {pids or 'unknown'}). The next run tries again"
         ) from error
     finally:
         connection.execute("reset lock_timeout")

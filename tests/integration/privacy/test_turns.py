@@ -72,6 +72,18 @@ def test_expiry_passes_over_a_busy_walker_and_returns_to_her(
     assert walks(db) == {}
 
 
+def test_a_locked_walk_holds_up_nobody_else_and_is_reported(
+    db: psycopg.Connection, other: psycopg.Connection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(upkeep, "ATTEMPTS", 2)
+    db.execute("delete from core.journeys where user_id = %s", [ANNA])
+    db.execute(WALKS, [ANNA, day(50), 1])
+    other.execute(OBSTACLES[1], [ANNA])
+    assert saferoute_here("partitions", "maintain").returncode == 2
+    assert walks(db) == {ANNA: 1}
+    assert "walks could not be deleted" in saferoute_here("partitions", "health", "--json").stdout
+
+
 def test_a_locked_table_does_not_stop_the_other_rules(
     db: psycopg.Connection, other: psycopg.Connection
 ) -> None:
@@ -211,7 +223,8 @@ def test_only_finished_days_are_indexed_by_walker_and_an_interrupted_build_is_re
     finished, coming = make_day(db, day(2), 9), make_day(db, day(-1), 9)
     db.execute(f"drop index if exists {finished}_default_user_id_idx")
     other.execute("set transaction isolation level repeatable read; select 1")
-    with upkeep.exclusive() as owner, pytest.raises(OperatorError, match="not indexed"):
+    complaint = f"not indexed.* {other.info.backend_pid}"
+    with upkeep.exclusive() as owner, pytest.raises(OperatorError, match=complaint):
         walker_indexes.build(owner, patience=0.1)
     other.rollback()
 

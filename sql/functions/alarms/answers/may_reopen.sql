@@ -3,7 +3,7 @@ language plpgsql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
-    if (p_alert.ended_by_role = 'contact' and p_alert.ended_at > now() - interval '1 hour') is not true then
+    if not core.is_closure_provisional(p_alert) then
         return false;
     end if;
     return not p_alert.is_drill and core.is_still_contact(p_alert, p_contact_id) and not exists (

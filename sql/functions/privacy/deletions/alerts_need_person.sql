@@ -7,7 +7,8 @@ select exists (
     where a.user_id = p_user_id and not a.is_drill and (
         a.ended_at is null
         or (a.ended_at > now() - interval '1 hour' and (
-            exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
+            core.is_closure_provisional(a)
+            or exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
             or exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.state = 'queued')
         ))
     )
@@ -15,4 +16,4 @@ select exists (
 $$;
 
 comment on function core.alerts_need_person(uuid) is
-'Returns whether this user''s erasure must wait. It waits while an alert of theirs is open, even one cancelled under duress, or while its all-clear is still being sent to their contacts.';
+'Returns whether this user''s erasure must wait. It waits while an alert of theirs is open, even one cancelled under duress, while a contact can reopen it, or while its all-clear is still being sent to their contacts.';

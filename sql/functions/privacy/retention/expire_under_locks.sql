@@ -7,7 +7,7 @@ as $$
 declare
     -- Each walker takes an entry in the shared lock table.
     v_most_walkers constant integer := 200;
-    v_step constant integer := 10;
+    v_step integer := 10;
     v_search constant text := format(
         'select array_agg(d.ctid), array_agg(d.user_id) '
         'from (select t.ctid, t.user_id from %s as t where (%s) and t.user_id <> all($3) limit $4) as d',
@@ -39,6 +39,7 @@ begin
                 except
                 select unnest(v_skipped)
             );
+            continue when v_wanted = '{}';
             v_until := case when v_total = 0 then clock_timestamp() + p_turn else v_until end;
             -- An exception releases the locks that this block has taken.
             begin
@@ -49,6 +50,11 @@ begin
                 end if;
                 v_total := v_total + v_count;
             exception when lock_not_available then
+                if cardinality(v_wanted) > 1 then
+                    -- Go on row by row, so that only the busy walker is passed over.
+                    v_step := 1;
+                    exit;
+                end if;
                 v_skipped := v_skipped || v_wanted;
             end;
             exit when v_total > 0 and clock_timestamp() >= v_until;

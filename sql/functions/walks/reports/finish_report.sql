@@ -5,7 +5,7 @@ as $$
 begin
     update core.reports as r
     set state = 'ready', done = r.total, media_type = p_media_type, content = p_content, ended_at = clock_timestamp(),
-        claim_id = null, claimed_until = null
+        claim_id = null, claimed_until = null, error = null
     where r.claim_id = p_claim_id and r.state = 'running';
     return found;
 end

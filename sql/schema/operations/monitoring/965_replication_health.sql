@@ -52,7 +52,7 @@ problems as (
             ),
             (
                 case when l.is_lag_tolerant then 1 else 2 end, l.link = 'absent' and l.wal_status is distinct from 'lost',
-                'It does not stream: it is down, cut off, or may not sign in (its log says). If it is gone for good, remove it (saferoute replicas remove): this server keeps WAL for it.'
+                'It does not stream: it is down, cut off, or may not sign in (its log says). If it is gone for good, remove it (saferoute replicas remove, or pg_drop_replication_slot for a slot of your own): this server keeps WAL for it.'
             ),
             (
                 1, l.link in ('startup', 'catchup'),

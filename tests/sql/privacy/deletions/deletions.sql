@@ -1,5 +1,5 @@
 -- Deleting a walk or an account never ends or reveals an open alert.
-select plan(28);
+select plan(30);
 
 create function tests.walk(p_journey_id uuid) returns void language sql as $$
 select tests.zoe();
@@ -101,6 +101,17 @@ where c.name = 'Joe';
 select tests.mum();
 select is(api.resolve_alert('00000000-0000-7000-8000-0000000000a2') ->> 'state', 'resolved', 'two contacts can resolve the deleted user''s alert');
 reset role;
+select tests.escalate();
+select tests.pass('1 minute');
+select tests.send_due();
+select count(tasks.continue_deletions()) from generate_series(1, 50);
+select is(tests.points('00000000-0000-7000-8000-0000000000a2'), 1::bigint, 'the walk stays while a contact can reopen the alert');
+select core.answer_alert('00000000-0000-7000-8000-0000000000a2', c.contact_id, 'not_safe', 'link') from core.contacts as c
+where c.name = 'Joe';
+select isnt_empty('select from core.alerts where ended_at is null', 'a contact can reopen the deleted user''s alert');
+select tests.escalate();
+select tests.send_due();
+select core.apply_alert_event(core.lock_alert('00000000-0000-7000-8000-0000000000a2'), 'resolved', 'operator');
 select count(tasks.continue_deletions()) from generate_series(1, 50);
 select is(tests.points('00000000-0000-7000-8000-0000000000a2'), 0::bigint, 'the walk is deleted once the alert has ended');
 select cmp_ok(tests.rows_of_zoe(), '>', 0::numeric, 'the deleted user''s contacts are kept until the all-clear has been sent to them');

@@ -1,5 +1,5 @@
 -- A walker requests reports, and gets them once a worker has generated them.
-select plan(34);
+select plan(35);
 
 create function pg_temp.report(p_n integer) returns uuid language sql immutable as $$
 select ('00000000-0000-7000-8000-0000000001' || lpad(p_n::text, 2, '0'))::uuid
@@ -83,10 +83,13 @@ select throws_ok(
     'SR021', null, 'report_facts raises an error for a walk without positions'
 );
 reset role;
+update core.reports set error = 'This will be retried.'
+where report_id = pg_temp.report(1);
 select is(
     pg_temp.as_worker(format('select tasks.finish_report(%L, %L, %L)', pg_temp.claim_of(2), 'text/plain', 'done')),
     'true', 'the second worker finishes the report'
 );
+select is_empty($$select from core.reports where state = 'ready' and error is not null$$, 'a ready report has no error');
 select is(pg_temp.as_worker(format('select tasks.claim_report(%L)', pg_temp.report(1))), null, 'a finished report cannot be claimed');
 
 -- A postponed report is retried, and one that never finishes is marked as failed.
