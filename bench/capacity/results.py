@@ -21,6 +21,7 @@ def publish(folder: Path) -> None:
     """Write the result of all parts that have run. Each figure keeps its own commit and date."""
     parts = {
         "limit": _of_limit,
+        "young/limit": partial(_of_other_machine, "young database"),
         "busy_host/limit": partial(_of_other_machine, "busy host"),
         "slower_cpu/limit": partial(_of_other_machine, "slower CPU"),
         "step": partial(_of_step, folder),
@@ -49,12 +50,13 @@ def _of_limit(measured: Measured) -> list[Result]:
     users = measured["limit"]
     step = next(step for step in measured["steps"] if step["users"] == users)
     lowest = min(each["limit"] for each in (measured, *measured["other_searches"]))
+    spread = Result(
+        "users in the lowest search", lowest, "users", "the median", lowest / users, ">= 0.8"
+    )
     data = measured["data"]
     return [
         Result("users at the limit", users, "users", goal=">= 250000"),
-        Result(
-            "users in the lowest search", lowest, "users", "the median", lowest / users, ">= 0.8"
-        ),
+        *([spread] if measured["other_searches"] else []),
         *(
             Result(f"made-up {kind} on disk", data[kind], kind)
             for kind in ("links", "crimes", "positions")
