@@ -47,7 +47,7 @@ begin
     v_leaf := core.create_partition(v_parent, v_parts.period, v_name, p_is_filled_first => true);
     execute format(
         'alter table %1$s add constraint repartition_bounds check (%2$I >= %3$L and %2$I < %4$L and %5$s)',
-        v_leaf, v_control, v_lower, v_upper, v_cells
+        v_leaf, v_control, v_lower, v_upper, coalesce(v_cells, 'true')
     );
     execute format(
         'alter table %s attach partition %s %s', v_parts.staging, v_leaf,

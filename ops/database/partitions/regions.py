@@ -39,8 +39,8 @@ def split(prefix: Prefix, dry_run: console.DryRun = False, as_json: console.AsJs
     """Split a region into 32 smaller regions.
 
     In every time partition, the region's leaf partition is replaced by one leaf partition for each
-    prefix that is one character longer. Reads and writes continue meanwhile. If the command is
-    interrupted, run it again to resume.
+    smaller region that has rows there or is likely to get some. Reads and writes continue
+    meanwhile. If the command is interrupted, run it again to resume.
     """
     _change("split", prefix, dry_run, as_json)
 

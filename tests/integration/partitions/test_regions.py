@@ -22,6 +22,7 @@ from tests.support.command import (
 from tests.support.postgres import conninfo
 from tests.support.queries import authenticate
 from tests.support.regions import POSITION, WALKER, Walkers
+from tests.support.upkeep import POINTS, add_points, day, fingerprint
 
 REGIONS = ("ez3f", "ez3g", "ez3u", "ez3c", "ez39")
 TODAY = "core.make_period('core.journey_points', now())"
@@ -70,6 +71,10 @@ def two_regions(shared_database: str) -> dict[str, str]:
 
 def leaves(db: psycopg.Connection) -> list[str]:
     return [cell for (cell,) in db.execute(LEAVES)]
+
+
+def cells_with_rows(db: psycopg.Connection) -> list[str]:
+    return sorted(cell for (cell,) in db.execute("select distinct cell from core.journey_points"))
 
 
 def children(*prefixes: str) -> list[str]:
@@ -135,9 +140,26 @@ def test_a_killed_split_completes_when_it_is_run_again(
     assert db.execute(REMAINS).fetchall() != []
     go_on(environment, "partitions", "split", "ez3f")
     go_on(environment, "partitions", "maintain", "journey_points")
-    assert leaves(db) == children("ez3f")
+    assert leaves(db) == cells_with_rows(db)
     assert db.execute(rows).fetchall() == before
     assert db.execute(REMAINS).fetchall() == []
+
+
+def test_a_split_makes_only_the_leaves_that_have_rows_or_will_get_them(
+    db: psycopg.Connection, environment: dict[str, str]
+) -> None:
+    db.execute("insert into core.regions values ('ez3f', 'Porto')")
+    make = "select core.make_period('core.journey_points', %s, '{ez3f}')::text"
+    periods = [db.execute(make, [day(age)]).fetchone()[0] for age in (20, 3, 2, 0, -1)]
+    add_points(db, day(20), 3)
+    db.execute("update core.journey_points set cell = 'ez3f0' where cell = 'ez3fh'")
+    add_points(db, day(2), 3)
+    before = fingerprint(db, POINTS)
+    go_on(environment, "partitions", "split", "ez3f")
+    query = "select string_agg(lower_cell, ' ') from core.leaves(%s)"
+    made = [db.execute(query, [period]).fetchone()[0] for period in periods]
+    assert made == ["ez3f0", None, "ez3fh", "ez3fh", "ez3fh"]
+    assert fingerprint(db, POINTS) == before
 
 
 def test_a_merge_reverses_a_split(db: psycopg.Connection, environment: dict[str, str]) -> None:
@@ -213,7 +235,7 @@ def test_a_dry_run_changes_nothing(db: psycopg.Connection, environment: dict[str
     add_regions(db, "ez3f", rows=10)
     ended = saferoute_here("partitions", "split", "ez3f", "--dry-run", "--json", **environment)
     (row,) = json.loads(ended.stdout)
-    assert (row["set"], row["leaves"], row["new leaves"]) == ("journey_points", 1, 32)
+    assert (row["set"], row["new leaves"]) == ("journey_points", len(cells_with_rows(db)))
     assert leaves(db) == ["ez3f"]
     assert db.execute("select prefix from core.regions").fetchall() == [("ez3f",)]
     assert db.execute("select from core.repartitions").fetchall() == []
@@ -269,7 +291,7 @@ def test_new_partitions_and_reads_use_the_new_regions_after_a_split(
 
     Reading a journey touches only the subpartitions that hold it, and only its walker may read it.
     """
-    add_regions(db, "ez3f", rows=200)
+    add_regions(db, "ez3f")
     with Walkers(db, ("ez3f",), sessions=1) as walkers:
         assert saferoute_here("partitions", "split", "ez3f", **environment).returncode == 0
     walkers.check()

@@ -40,7 +40,7 @@ create temporary table begun as
 select core.begin_repartition(p.period, p.old_leaves, p.prefixes) as id from core.split_plan('u10h') as p;
 select core.copy_into_leaf(id, l.leaf) from begun, core.leaves(format('core.repartition_%s', id)::regclass) as l;
 create temporary table changes as select max(change_id) as latest from core.crime_changes;
-select pg_temp.add(6, 'u10h1');
+select pg_temp.add(6, 'u10h0');
 delete from core.crime_data
 where source_id = '1';
 update core.crime_data set published_category = 'y'
@@ -56,9 +56,9 @@ select core.catch_up(id) from begun;
 select is(core.catch_up(id), 0::bigint, 'catch_up returns 0 once all changes are applied') from begun;
 select core.guard_default_leaf(id) from begun;
 select core.swap_leaves(id) from begun;
-select is(pg_temp.rows(), '2yhz 3xhb 4xhc 5xlt 6xh1', 'after the swap every row is in the right leaf partition, with the changes made during the copy');
+select is(pg_temp.rows(), '2yhz 3xlt 4xlt 5xlt 6xh0', 'after the swap every row is in the right leaf partition, with the changes made during the copy');
 select is((select max(change_id) from core.crime_changes), latest, 'moving rows records no change for the risk refresh') from changes;
-select results_eq('select pg_temp.leaves()', $$select unnest(core.child_prefixes('u10h')) order by 1$$, 'the time partition has a leaf partition for each of the 32 new prefixes');
+select results_eq('select pg_temp.leaves()', $$values ('u10h0'), ('u10hz')$$, 'only the children that had rows get a leaf');
 select throws_ok(
     $$insert into core.crime_data select source, '9', occurred_at, cell, time_precision, 'no such', 'x', geom
       from core.crime_data where source_id = '2'$$, '23503', null, 'foreign keys are enforced in the new leaf partitions'
@@ -72,7 +72,7 @@ select is_empty(
 -- The rows of a new region move from the default partition into a leaf partition of their own.
 insert into core.regions values ('u10k', 'London');
 select results_eq(
-    'select prefixes from core.fill_plan()', $$values ('{u10k}'::text[])$$, 'fill_plan finds the new region''s rows in the default leaf'
+    'select prefixes from core.fill_plan()', $$values ('{u10hb,u10hc,u10k}'::text[])$$, 'fill_plan finds the new region''s rows in the default leaf'
 );
 update begun set id = core.begin_repartition(p.period, p.old_leaves, p.prefixes) from core.fill_plan() as p;
 select core.copy_into_leaf(id, l.leaf) from begun, core.leaves(format('core.repartition_%s', id)::regclass) as l;
@@ -80,7 +80,7 @@ select
     pg_temp.add(7, 'u10k5'),
     pg_temp.add(8, 'ezs42');
 select core.swap_leaves(id) from begun;
-select is(pg_temp.rows(), '2yhz 3xhb 4xhc 5x0k 6xh1 7x0k 8xlt', 'the region''s rows move to the new leaf, including those written meanwhile');
+select is(pg_temp.rows(), '2yhz 3xhb 4xhc 5x0k 6xh0 7x0k 8xlt', 'the region''s rows move to the new leaf, including those written meanwhile');
 
 -- Delete a row with triggers disabled, so that the change log misses it.
 update begun set id = core.begin_repartition(p.period, p.old_leaves, p.prefixes) from core.merge_plan('u10h') as p;
@@ -91,7 +91,7 @@ where source_id = '2';
 set local session_replication_role = origin;
 select is(core.repartition_differences(id), 1::bigint, 'an unexplained difference is detected') from begun;
 select core.abandon_repartition(id) from begun;
-select is(pg_temp.rows(), '3xhb 4xhc 5x0k 6xh1 7x0k 8xlt', 'abandoning a repartition leaves the rows unchanged');
+select is(pg_temp.rows(), '3xhb 4xhc 5x0k 6xh0 7x0k 8xlt', 'abandoning a repartition leaves the rows unchanged');
 select is_empty(
     $$select t.tgname from pg_trigger as t where t.tgname = '_900_log_change'
       union all select c.relname from pg_class as c where c.relname like 'repartition\_%' and c.relname ~ '[0-9]'
