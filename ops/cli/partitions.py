@@ -1,5 +1,6 @@
 """`saferoute partitions`: `list` and `maintain`, and the subcommands of other modules."""
 
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import asdict
 from functools import partial
@@ -78,6 +79,7 @@ def maintain(
         entries = [upkeep.find_set(connection, name)] if name else None
         entries = entries or upkeep.partition_sets(connection)
         problems: list[str] = []
+        expired = Counter[str]()
         if dry_run:
             runs = [maintenance.preview(connection, entry) for entry in entries]
         else:
@@ -85,7 +87,7 @@ def maintain(
             # Retention comes first, so that no other step can use up its time.
             steps: dict[str, Callable[[], object]] = {
                 "archives": partial(retention.delete_expired_archives, connection),
-                "retention": partial(expiry.apply_rules, connection),
+                "retention": partial(expiry.apply_rules, connection, expired),
                 "indexes": partial(walker_indexes.build, connection, patience),
                 "deletions": partial(deletions.finish, connection, _DELETING_S),
                 # The refresh gets its own session, which gives way to calls. This one must not,
@@ -100,14 +102,14 @@ def maintain(
     if as_json:
         console.show([asdict(run) for run in runs], as_json)
     else:
-        _show(runs)
+        _show(runs, expired)
     problems += [f"{run.set}: {run.problem}" for run in runs if run.problem]
     if problems:
         raise OperatorError("; ".join(problems))
 
 
-def _show(runs: list[maintenance.Run]) -> None:
-    """Print the counts, and then who retired which periods."""
+def _show(runs: list[maintenance.Run], expired: Counter[str]) -> None:
+    """Print the counts, who retired which periods, and how many rows each rule expired."""
     rows = [{**asdict(run), "problem": "yes, below" if run.problem else None} for run in runs]
     for row in rows:
         del row["retired_by"]
@@ -115,6 +117,8 @@ def _show(runs: list[maintenance.Run]) -> None:
     for run in runs:
         for who, periods in groupby(run.retired_by, run.retired_by.get):
             typer.echo(f"{run.set} {', '.join(periods)}: retired by {who}.")
+    if expired:
+        typer.echo(f"Expired rows: {', '.join(f'{rule} {n:,}' for rule, n in expired.items())}.")
 
 
 app.command()(retention.retire)

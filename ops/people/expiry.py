@@ -1,6 +1,6 @@
 """`saferoute retention`: show how long personal data is kept, and choose whether to archive it."""
 
-from collections import deque
+from collections import Counter, deque
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Annotated, Any
@@ -122,10 +122,11 @@ def rules(connection: psycopg.Connection) -> dict[str, Rule]:
         return {rule.name: rule for rule in cursor.execute(_RULES)}
 
 
-def apply_rules(connection: psycopg.Connection) -> None:
+def apply_rules(connection: psycopg.Connection, expired: Counter[str]) -> None:
     """Delete all expired rows, in short transactions. The rules take turns.
 
-    If a rule fails, apply the others, and raise OperatorError at the end.
+    Count each rule's rows in `expired`. If a rule fails, apply the others, and raise OperatorError
+    at the end.
     """
     connection.execute(
         "update core.retentions set kept_for = greatest(kept_for, make_interval(days => %s))"
@@ -139,14 +140,16 @@ def apply_rules(connection: psycopg.Connection) -> None:
         name = unfinished.popleft()
         step = partial(_expire, connection, name)
         with upkeep.noting_failure(problems, name):
-            if upkeep.patiently(connection, f"expired {name} could not be deleted", step):
+            if rows := upkeep.patiently(connection, f"expired {name} could not be deleted", step):
+                expired[name] += rows
                 unfinished.append(name)
     if problems:
         raise OperatorError("; ".join(problems))
 
 
-def _expire(connection: psycopg.Connection, name: str) -> bool:
-    return connection.execute(_EXPIRE, [_BATCH, name]).fetchone() != (0,)
+def _expire(connection: psycopg.Connection, name: str) -> int:
+    [(rows,)] = connection.execute(_EXPIRE, [_BATCH, name])
+    return int(rows)
 
 
 def _due(connection: psycopg.Connection) -> dict[str, int]:

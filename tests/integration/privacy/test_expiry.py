@@ -101,7 +101,8 @@ def test_after_every_retention_only_what_the_page_lists_is_left(town: Town) -> N
     assert sum(town.archived().values()) > 0
 
     move_the_clock(db, 1200)
-    run("partitions", "maintain")
+    walks = db.execute("select from core.journeys").rowcount
+    assert re.search(rf"Expired rows:.* walks {walks}\b", run("partitions", "maintain"))
 
     lasting = {
         table

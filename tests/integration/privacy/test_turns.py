@@ -1,5 +1,6 @@
 """Upkeep works in short turns: it keeps no walker waiting, and nothing keeps retention waiting."""
 
+from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from uuid import UUID
@@ -65,7 +66,7 @@ def test_expiry_passes_over_a_busy_walker_and_returns_to_her(
         with pytest.raises(psycopg.errors.LockNotAvailable):
             db.execute("select ops.expire(5000, 'walks')")
     with ThreadPoolExecutor(1) as thread:
-        expiring = thread.submit(expiry.apply_rules, owner)
+        expiring = thread.submit(expiry.apply_rules, owner, Counter())
         wait_for(lambda: BERT not in walks(db), "the expiry of Bert's walks")
         other.rollback()
         expiring.result()
