@@ -24,7 +24,7 @@ cross join lateral (values
             s.parent <> 'core.journey_points'::regclass
             or (select r.archive_days is distinct from 0 from core.retention_choice as r)
         ),
-        'if it is run by hand, pg_partman drops periods of %1$s without an archive. Run '
+        'pg_partman is set to drop periods of %1$s without an archive. Run '
         '`update partman.part_config set retention_keep_table = true where parent_table = %1$L`'
     ),
     (
@@ -64,6 +64,13 @@ union
 select 'problem', m.says
 from core.partition_sets as s cross join lateral core.retention_mistake(s.parent) as m (says)
 where m.says is not null
+union
+select 'warning',
+    'our triggers on partman.part_config are missing, so pg_partman accepts settings that lose data. Run '
+    '`saferoute partitions maintain`, which needs the TRIGGER privilege on that table for saferoute_owner'
+where not core.is_part_config_guarded()
+union
+select w.level, w.says from core.partman_worker_findings() as w
 union
 select 'problem', format(
     'new partitions cannot use the tablespace %1$I. Run `grant create on tablespace %1$I to saferoute_owner`', t.spcname

@@ -15,6 +15,7 @@ begin
     select c.relname || core.period_suffix(p_parent, v_lower) || '_default' into v_name
     from pg_catalog.pg_class as c where c.oid = p_parent;
 
+    perform core.sample_lightly(p_plain);
     if exists (select from pg_catalog.pg_class as c where c.oid = p_plain and c.relname <> v_name) then
         execute format('alter table %s rename to %I', p_plain, v_name);
     end if;

@@ -34,7 +34,6 @@ begin
     -- partitions and never drops rows that have no archive.
     update partman.part_config set
         infinite_time_partitions = true,
-        automatic_maintenance = 'off',
         retention_keep_table = v_name <> 'core.journey_points'
             or not exists (select from core.retention_choice as c where c.archive_days = 0),
         retention = case v_set.unit when 'day' then '30 days' end

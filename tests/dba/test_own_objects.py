@@ -9,13 +9,14 @@ import pytest
 
 from tests.sql import test_pgtap
 from tests.support.people import ANNA, BERT
+from tests.support.upkeep import unguarded
 
 WITH_A_STATEMENT = [
     "create function api.old() returns int return 1; grant all on function api.old to public",
     "create function public.peek() returns int security definer return 1",
     "grant execute on function public._postgis_stats to public",
     'create table public."My members" (user_id uuid references core.users on delete cascade)',
-    "update partman.part_config set retention_keep_table = false where control = 'occurred_at'",
+    unguarded("update partman.part_config set retention_keep_table = false where premake = 2"),
     "create function public.half(real) returns real immutable return $1 / 2;"
     " revoke all on function public.half from public;"
     " create index on core.alerts (public.half(accuracy_m))",
@@ -29,7 +30,7 @@ WITH_ADVICE = {
     " alter table mine rename user_id to person": "nobody can be erased",
     "create publication p for table core.alerts;"
     " alter table core.alerts replica identity nothing": "calls that change core.alerts fail",
-    "update partman.part_config set retention = '30 dyas' where premake = 7": "like '30 days'",
+    unguarded("update partman.part_config set retention = '30 dyas' where premake = 7"): "Write it",
     "update partman.part_config set retention_schema = 'public' where premake = 2": "Grant usage",
     "create materialized view mine as select user_id from core.users": "refresh or clear",
     "create table mine (walk uuid references core.journeys)": "on delete cascade",

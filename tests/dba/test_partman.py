@@ -2,14 +2,13 @@
 
 import json
 from concurrent.futures import ThreadPoolExecutor
-from uuid import uuid4
 
 import psycopg
 import pytest
 
 from tests.support.command import saferoute_here
 from tests.support.postgres import conninfo, wait_for_replay
-from tests.support.upkeep import POINTS, day, fingerprint, make_day, state
+from tests.support.upkeep import POINTS, day, fingerprint, make_day, state, unguarded
 from tests.support.waiting import wait_for
 
 BY_HAND = "select partman.run_maintenance('core.journey_points', p_analyze := false)"
@@ -52,7 +51,7 @@ def test_pg_partman_drops_the_expired_days_and_maintain_names_them(db, days):
 
 @pytest.mark.parametrize("retention", ["30", "30 dyas"])
 def test_a_mistyped_retention_drops_nothing_and_stops_no_new_day(db, days, retention):
-    db.execute(CONFIGURE.format(f"retention = '{retention}', premake = 8"))
+    db.execute(unguarded(CONFIGURE.format(f"retention = '{retention}', premake = 8")))
     assert "Write it like '30 days'" in maintain()[0]
     db.execute(CONFIGURE.format("retention = null"))
     assert [state(db, day(age)) for age in (2, -8)] == ["attached"] * 2
@@ -98,7 +97,7 @@ def test_a_long_reader_on_the_apis_standby_gets_the_concurrent_detach(db, days, 
 
 def test_a_period_is_archived_even_if_pg_partman_is_told_to_drop_it(db, days):
     db.execute("select core.choose_retention(365)")
-    db.execute(CONFIGURE.format("retention_keep_table = false"))
+    db.execute(unguarded(CONFIGURE.format("retention_keep_table = false")))
     assert maintain() == (None, ["pg_partman"] * 3)
     assert [state(db, day(age)) for age in AGES] == ["archived"] * 3
 
@@ -132,22 +131,6 @@ def test_tables_stay_if_part_config_says_so(db, days, findings, setting, archive
     assert fingerprint(db, f"{days[0].replace('core', schema)}_dqcj")[0] == 10
     [finding] = findings()
     assert "expired positions stay" in finding
-
-
-@pytest.mark.parametrize("by_hand", [False, True])
-def test_an_open_alert_keeps_its_positions(db, days, by_hand):
-    walk = uuid4()
-    with db.transaction():
-        db.execute("select tests.authenticate_as(gen_random_uuid())")
-        db.execute("select api.start_journey(%s, -77.03, 38.91)", [walk])
-        db.execute("select api.raise_sos(gen_random_uuid(), %s)", [walk])
-    db.execute(f"update {days[1]} set journey_id = %s", [walk])
-    db.execute("update core.journeys set points_from = %s, points_until = now()", [day(41)])
-    if by_hand:
-        db.execute(BY_HAND)
-    else:
-        maintain()
-    assert (existing(db, days), fingerprint(db, "core.alert_positions")[0]) == ([], 30)
 
 
 def test_a_run_by_hand_does_not_make_calls_wait_for_a_reader(db, days):

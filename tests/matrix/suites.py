@@ -24,7 +24,10 @@ MAINTENANCE = (
     ),
     *("api/test_standby.py", "operations/test_quarantine.py", "privacy/test_erasure.py"),
 )
-_DBA = [f"tests/dba/test_{name}.py" for name in ("new_partitions", "own_objects", "partman")]
+_DBA = [
+    f"tests/dba/test_{name}.py"
+    for name in ("new_partitions", "own_objects", "partman", "partman_maintenance")
+]
 _CLONE = "srv/saferoute"
 _VENV = "/srv/venv"
 _PYTHON = f"{_VENV}/bin/python"

@@ -55,6 +55,11 @@ def keep_archives(db: psycopg.Connection) -> None:
         session.execute("select core.choose_retention(36500)")
 
 
+def unguarded(statement: str) -> str:
+    """Return SQL that runs a statement without triggers, as on a freshly restored part_config."""
+    return f"set session_replication_role = replica; {statement}; reset session_replication_role"
+
+
 def day(ago: int) -> datetime:
     """Return midnight UTC of the day `ago` days ago."""
     today = datetime.now(UTC).replace(hour=0, minute=0, second=0, microsecond=0)

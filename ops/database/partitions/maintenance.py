@@ -42,6 +42,9 @@ def maintain_set(
     def premake() -> None:
         run.premade = _premake(connection, entry)
 
+    def guard() -> None:
+        connection.execute("select core.guard_part_config()")
+
     def adopt() -> None:
         adoption.adopt(connection, entry)
         restore.reattach_held(connection, entry)
@@ -74,7 +77,7 @@ def maintain_set(
         if entry.name == "crime_data":
             connection.execute("select core.note_lost_crimes()")
 
-    for step in (premake, adopt, replay, finish_detach, retire_due, fill, count):
+    for step in (premake, guard, adopt, replay, finish_detach, retire_due, fill, count):
         with upkeep.noting_failure(problems):
             step()
     run.problem = "; ".join(problems) or None

@@ -23,8 +23,12 @@ periods as materialized (
         p.due_at,
         p.lower_bound at time zone 'UTC' as starts,
         p.state = 'attached' and c.relkind = 'r' as is_plain,
-        c.relowner <> o.relowner as is_foreign
+        c.relowner <> o.relowner as is_foreign,
+        -- Between two runs of our maintenance, pg_partman's own adds a plain period at the far end, and detaches an
+        -- expired one. Neither needs an operator.
+        p.lower_bound at time zone 'UTC' >= s.this_period + s.premake * s.step as is_far_ahead
     from ops.partition_periods as p
+    inner join sets as s on p.parent = s.parent
     inner join pg_catalog.pg_class as o on p.parent = o.oid
     left join pg_catalog.pg_class as c on p.period = c.oid
 ),
@@ -38,7 +42,9 @@ standing as (
         array_agg(p.lower_bound order by p.starts) filter (where p.is_plain) as plain,
         array_agg(p.lower_bound order by p.starts) filter (where p.state = 'detaching') as detaching,
         array_agg(p.lower_bound order by p.starts) filter (where p.state = 'detached') as detached,
-        array_agg(p.period::text order by p.starts) filter (where p.is_foreign) as foreign_owned,
+        array_agg(p.period::text order by p.starts) filter (where p.is_foreign and not p.is_far_ahead) as foreign_owned,
+        bool_or(p.is_plain and not p.is_far_ahead) as needs_leaves,
+        bool_or(p.state = 'detached' and not p.is_due) as is_detached_early,
         count(*) filter (where p.is_due) as due,
         min(p.due_at) as next_retirement_at,
         (array_agg(p.lower_bound order by p.due_at, p.starts) filter (where p.due_at is not null))[1] as next_retirement
@@ -150,6 +156,8 @@ facts as materialized (
         coalesce(t.detaching, '{}') as detaching,
         coalesce(t.detached, '{}') as detached,
         coalesce(t.foreign_owned, '{}') as foreign_owned,
+        t.needs_leaves,
+        t.is_detached_early,
         t.due,
         q.rows_in_all as quarantined,
         q.rows_of_a_day as quarantined_in_a_day,
@@ -247,7 +255,7 @@ problems as (
                 )
             ),
             (
-                1, f.plain <> '{}',
+                1, f.needs_leaves,
                 format(
                     'pg_partman has made periods by itself, which have no leaves (%s, the first is %s). Run saferoute partitions maintain.',
                     cardinality(f.plain), to_char(f.plain[1] at time zone 'UTC', f.written)
@@ -261,7 +269,7 @@ problems as (
                 )
             ),
             (
-                1, f.detached <> '{}',
+                1, f.is_detached_early,
                 format(
                     'Detached periods stand beside the set (%s, the first is %s). Run saferoute partitions maintain: what is due is retired.',
                     cardinality(f.detached), to_char(f.detached[1] at time zone 'UTC', f.written)

@@ -172,7 +172,7 @@ def test_a_partition_that_partman_detaches_is_still_tracked(owner: psycopg.Conne
     for day in (-20, -12, -1):
         owner.execute(INSERT, [f"{day} days", 10])
     owner.execute(
-        "update partman.part_config set retention = '10 days', automatic_maintenance = 'on'"
+        "update partman.part_config set retention = '10 days'"
         " where parent_table = 'core.journey_points'"
     )
     owner.execute("call partman.run_maintenance_proc()")

@@ -18,6 +18,7 @@ CHANGED = {
     "core.edge_risk": {"is_covered"},
     # These sums are calculated again, from that risk and in another order.
     "core.city_cells": {"streets_m", "known_share", "risks", "as_of"},
+    "partman.part_config": {"automatic_maintenance"},
     "core.owed_kinds": {"description"},
     "core.retentions": {"relations", "due_when"},
     "core.plan_limits": {"meaning", "remedy"},

@@ -5,13 +5,7 @@ as $$
 declare
     v_alert record;
 begin
-    for v_alert in
-        select a.alert_id, a.journey_id
-        from core.alerts as a
-        inner join core.journeys as j on j.journey_id = a.journey_id
-        inner join core.known_periods as k on k.period = p_period and k.parent = 'core.journey_points'::regclass
-        where a.ended_at is null and j.points_from < k.upper_bound and j.points_until > k.lower_bound
-    loop
+    for v_alert in select a.alert_id, a.journey_id from core.open_alerts_of_period(p_period) as a loop
         -- The walker is not locked, because her next SOS would wait until the day is dropped. If the alert ends
         -- meanwhile, the copy expires with its other positions.
         execute format(

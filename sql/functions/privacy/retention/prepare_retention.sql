@@ -3,17 +3,22 @@ language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_parent regclass;
     v_period regclass;
 begin
-    for v_period in
-        select p.period
+    perform core.guard_part_config();
+    for v_parent, v_period in
+        select c.parent, p.period
         from ops.part_config() as c cross join lateral core.periods(c.parent) as p
-        where p.upper_bound < now() - c.retention
+        -- Copy from each period only once, because pg_partman holds its lock from its first period on.
+        where p.upper_bound < now() - c.retention and p.period <> all(core.prepared_periods())
     loop
         if current_setting('lock_timeout') = '0' then
             perform set_config('lock_timeout', '200ms', true);
         end if;
+        perform core.note_periods(v_parent);
         perform core.give_alerts_their_positions(v_period);
+        perform set_config('saferoute.prepared_periods', (core.prepared_periods() || v_period::oid)::text, true);
     end loop;
 end
 $$;

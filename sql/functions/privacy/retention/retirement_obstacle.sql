@@ -1,0 +1,17 @@
+create or replace function core.retirement_obstacle(p_period core.known_periods) returns text
+language sql stable parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+select case
+    when core.qualified_name(p_period.period) is null
+        and core.needs_archive(p_period.parent, p_period.lower_bound, p_period.upper_bound)
+        then 'it needs an archive'
+    when p_period.period <> all(core.prepared_periods())
+        and exists (select from core.open_alerts_of_period(p_period.period))
+        then 'an open alert needs its positions'
+    else core.retention_mistake(p_period.parent)
+end
+$$;
+
+comment on function core.retirement_obstacle(core.known_periods) is
+'Returns why the transaction that has just detached or dropped this period must not commit, or null if it may.';

@@ -1,0 +1,2 @@
+-- Keep pg_partman from losing crimes, or the positions of open alerts.
+select core.guard_part_config();
