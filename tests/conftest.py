@@ -33,11 +33,10 @@ from pytest_postgresql import factories
 from pytest_postgresql.executors import NoopExecutor
 
 from ops.loading.crimes import loading as crime_import
-from ops.loading.demo import command as demo_files
 from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
 from tests import domains, tiers
-from tests.support import leftovers, skips
+from tests.support import demo_city, leftovers, skips
 from tests.support import people as town
 from tests.support.postgres import (
     GIVEN_SERVER,
@@ -296,10 +295,7 @@ def own_db(shared_database: str, primary: Primary) -> Iterator[psycopg.Connectio
 
 
 def load_demo(**where: str) -> None:
-    with tempfile.TemporaryDirectory() as folder:
-        streets, _, incidents = demo_files.write(Path(folder), seed=1)
-        osm.load(conninfo_of(where), streets, "Wexbourne")
-        crime_import.load(conninfo_of(where), incidents, demo_files.INCIDENT_LOG)
+    demo_city.load(conninfo_of(where))
 
 
 def load_monaco(**where: str) -> None:

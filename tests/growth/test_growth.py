@@ -3,22 +3,28 @@
 from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from urllib.parse import quote
 
 import psycopg
 import pytest
-from pytest_postgresql.executors import NoopExecutor
 
-from ops.servers.nodes import OPTIONS
+from ops.servers import nodes
 from tests.growth import errands, evening, night
 from tests.growth.allowances import EVERYTHING, MAY_GROW, NOT_MEASURED, SCHEDULED, WRITES_NOTHING
 from tests.growth.town import MeteredTown, Veteran
-from tests.support import aged
+from tests.support import aged, demo_city
 from tests.support.command import owners_environment
 from tests.support.plain_redis import PASSWORD, plain_redis
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import (
+    OPTIONS,
+    TEMPLATE,
+    Primary,
+    conninfo,
+    copied_server,
+    installed_server,
+)
 from worker.runtime.schedule import ENTRIES
 
 SIZES = {300: 100, 3000: 1000}
@@ -32,8 +38,8 @@ TINY_TABLES = """
 select relname::text from pg_class where relkind = 'r' and pg_relation_size(oid) <= 6 * 8192
 """
 """These are not compared, because the planner rightly scans them even if they have an index."""
-SETTINGS = {
-    "random_page_cost": OPTIONS["random_page_cost"],
+SETTINGS = OPTIONS | {
+    "random_page_cost": nodes.OPTIONS["random_page_cost"],
     "autovacuum": "off",
     # The counters of a transaction leave out its parallel workers.
     "max_parallel_workers_per_gather": "0",
@@ -51,20 +57,33 @@ select 'api.' || viewname from pg_views where schemaname = 'api'
 
 
 @pytest.fixture(scope="module")
-def steady_server(primary: Primary) -> Iterator[Primary]:
-    with psycopg.connect(primary.conninfo("postgres"), autocommit=True) as admin:
-        for name, value in SETTINGS.items():
-            admin.execute(f"alter system set {name} = {value}")
-        admin.execute("select pg_reload_conf()")
-        yield primary
-        for name in SETTINGS:
-            admin.execute(f"alter system reset {name}")
-        admin.execute("select pg_reload_conf()")
+def servers(cluster_directory: Path) -> Iterator[list[Primary]]:
+    """A server with the demo city for each town.
+
+    On a shared server, one town's transactions would keep the other's dead index entries in use.
+    """
+    first, _ = installed_server(cluster_directory / "growth" / "small")
+    with running(first):
+        demo_city.load(first.conninfo(TEMPLATE))
+    data = first.server.data
+    second = Primary(copied_server(data, data.with_name("large")), first.password)
+    with running(first), running(second):
+        yield [first, second]
+
+
+@contextmanager
+def running(primary: Primary) -> Iterator[None]:
+    primary.server.configure(SETTINGS)
+    primary.server.start()
+    try:
+        yield
+    finally:
+        primary.server.stop()
 
 
 @pytest.fixture(scope="module")
 def towns(
-    steady_server: Primary, demo: NoopExecutor, tmp_path_factory: pytest.TempPathFactory
+    servers: list[Primary], tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[list[MeteredTown]]:
     """The small town and the large one, after all the work."""
     with ExitStack() as stack, ThreadPoolExecutor() as pool:
@@ -74,10 +93,10 @@ def towns(
             "SAFEROUTE_REDIS_URL": f"redis://:{quote(PASSWORD, safe='')}@127.0.0.1:{port}/0",
         }
         playing = []
-        for users in SIZES:
+        for users, server in zip(SIZES, servers, strict=True):
             name = f"aged_{users}"
-            stack.enter_context(steady_server.copy(demo, name))
-            where = f"{steady_server.conninfo(name)} application_name='saferoute growth'"
+            stack.enter_context(server.copy(TEMPLATE, name))
+            where = f"{server.conninfo(name)} application_name='saferoute growth'"
             database = stack.enter_context(psycopg.connect(where, autocommit=True))
             environment = owners_environment(database) | redis
             folder = tmp_path_factory.mktemp(name)
