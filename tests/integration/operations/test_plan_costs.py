@@ -82,7 +82,7 @@ def test_a_limit_reports_its_range_worst_scenario_and_extrapolation_factor(where
 
 def test_the_one_server_shape_has_its_own_limits(where):
     limits = list(rows(where, "limits", "--shape", "one-server"))
-    assert limits[:2] == ["default_sockets_share", "one_server_cores"]
+    assert limits[:2] == ["one_server_cores", "default_sockets_share"]
     assert "replay_work" not in limits
 
 

@@ -150,9 +150,9 @@ comment on column core.plan_evidence.quantity is 'The limit, as named in core.pl
 comment on column core.plan_evidence.scale is 'The quantity that is used to compare the load in the benchmark with the load at the limit.';
 comment on column core.plan_evidence.measured is 'The largest value that the quantity named in scale reached in the benchmark.';
 insert into core.plan_evidence (quantity, scale, measured, source) values
-('one_server_cores', 'positions', 650, 'bench/capacity'),
+('one_server_cores', 'positions', 230, 'bench/capacity'),
 ('replay_work', 'watched', 18000, 'bench/replay'),
-('primary_cores', 'positions', 650, 'bench/capacity'),
+('primary_cores', 'positions', 2110, 'bench/primary'),
 ('wal_mb_second', 'watched', 18000, 'bench/replay'),
 ('replicas', 'replicas', 2, 'bench/ha'),
 ('connections', 'connections', 10000, 'bench/live'),
