@@ -22,6 +22,7 @@ from ops.loading.crimes.loading import Request, load
 HERE = Path(__file__).parent
 CRIMES, ROUNDS, INTERVENTIONS = 1_000_000, 3, 200
 
+_PEER = "a plain table"
 _CITY = """
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values (%s, %s, %s, st_makeenvelope(%s, %s, %s, %s, 4326));
@@ -50,6 +51,7 @@ select city_id, 'wards', w.path[1],
     st_multi(st_segmentize(st_intersection(w.geom, walkable_bounds), 0.0005))
 from core.cities, st_dump(st_voronoipolygons(st_generatepoints(walkable_bounds, 50, 1))) as w
 where name = 'Made-up';
+select core.publish_crimes();
 create table public.plain as select occurred_at, category, geom from core.crime_data;
 create index on public.plain using gist (geom);
 create index on public.plain (occurred_at);
@@ -67,6 +69,18 @@ _QUERIES = {
     "crimes_in": _JOIN.format("analytics.crimes_in(a.geom, '2025-01-01', '2026-01-01')", "true"),
     "a join with crimes": _JOIN.format("analytics.crimes as c", _INSIDE + _MONTHS),
 }
+_GOALS = {"a join with crimes": "<= 1.2"}
+_BOX = "st_makeenvelope({0}, {1}, {0} + {2}, {1} + {3}, 4326)"
+_LOOKUPS = {
+    "a block in one month": (
+        "select count(*) from {} where st_intersects(geom, {})"
+        " and occurred_at >= '2025-06-01 05:00Z' and occurred_at < '2025-07-01 05:00Z'",
+        (0.0012, 0.0009),
+    ),
+    "a map's viewport": ("select * from {} where geom && {}", (0.012, 0.006)),
+}
+"""Each query, with the width and height of its box in degrees."""
+_CORNERS = (-87.8, 41.75), (-87.7, 41.85), (-87.6, 41.95)
 _CIRCLE = "st_buffer(st_point(%s, %s, 4326)::geography, %s)::geometry"
 _PLACES = """
 select st_x(geom), st_y(geom) from core.crime_data where source = 'opendata.dc.gov'
@@ -88,11 +102,34 @@ Circle = tuple[float, float, float]
 """A longitude, a latitude, and a radius in metres."""
 
 
-def wards(db: psycopg.Connection) -> list[Result]:
-    """Time a year by ward in each way that analysts have, in turns with a plain table."""
+def fill(db: psycopg.Connection) -> None:
+    """Create the made-up city, and the plain table of its crimes."""
     db.execute(_CITY, ["Made-up", "America/Chicago", 32616, -87.85, 41.7, -87.55, 42.0])
     db.execute(_MADE_UP)
     db.execute("vacuum analyze")
+
+
+def _buffers(db: psycopg.Connection, query: str) -> int:
+    db.execute(query)  # A session's first query also fills its caches of the catalogue.
+    [([explained],)] = db.execute(f"explain (analyze, buffers, format json) {query}")
+    return int(explained["Plan"]["Shared Hit Blocks"] + explained["Plan"]["Shared Read Blocks"])
+
+
+def lookups(db: psycopg.Connection) -> list[Result]:
+    """Count the buffers of small queries at three places, against a plain table."""
+    results = []
+    for name, (query, size) in _LOOKUPS.items():
+        boxes = [_BOX.format(*corner, *size) for corner in _CORNERS]
+        ours, plain = (
+            statistics.median(_buffers(db, query.format(table, box)) for box in boxes)
+            for table in ("analytics.crimes", "public.plain")
+        )
+        results.append(Result(name, ours, "buffers", _PEER, ours / plain, "<= 3", len(boxes)))
+    return results
+
+
+def wards(db: psycopg.Connection) -> list[Result]:
+    """Time a year by ward in each way that analysts have, in turns with a plain table."""
     seconds: dict[str, list[float]] = {query: [] for query in (_PLAIN, *_QUERIES.values())}
     for _ in range(ROUNDS):
         totals = []
@@ -104,9 +141,9 @@ def wards(db: psycopg.Connection) -> list[Result]:
         assert max(totals) - min(totals) < totals[0] / 1000, totals
     plain = statistics.median(seconds[_PLAIN])
     return [
-        Result(f"a year by ward: {name}", ours, "s", "a plain table", ours / plain, "<= 2", ROUNDS)
+        Result(f"a year by ward: {name}", ours, "s", _PEER, ours / plain, goal, ROUNDS)
         for name, query in _QUERIES.items()
-        for ours in [statistics.median(seconds[query])]
+        for ours, goal in [(statistics.median(seconds[query]), _GOALS.get(name, "<= 2"))]
     ]
 
 
@@ -172,7 +209,10 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=1, help="of the made-up interventions")
     given = parser.parse_args()
     with bench_server() as server, server.connect() as db:
-        results = [] if given.only == "placebos" else wards(db)
+        results = []
+        if given.only != "placebos":
+            fill(db)
+            results += lookups(db) + wards(db)
         if given.only != "wards":
             results += placebos(db, server.owner, given.seed)
     update_result(HERE, "Crimes by ward, and before and after", results)

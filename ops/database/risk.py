@@ -18,9 +18,11 @@ def prepare(connection: psycopg.Connection, city: str) -> None:
 def refresh(connection: psycopg.Connection) -> None:
     """Update the risk scores of streets for crimes that were added or removed.
 
-    This is quick if no crime has changed.
+    It also brings restored and retired months to the analysts' copy of the crimes. This is quick if
+    no crime has changed.
     """
     with bar("Refreshing the risk"):
+        connection.execute("select core.publish_crimes(p_times => '{}')")
         connection.execute("select core.refresh_risk()")
         connection.execute("select core.refresh_city_cells()")
 
@@ -36,11 +38,12 @@ def proof(conninfo: str, city: str) -> str | None:
 
 
 def refresh_risk() -> None:
-    """Bring the risk scores of streets up to date.
+    """Bring the risk scores of streets, and the crimes that analysts see, up to date.
 
     Run this after you have edited the crime data by hand. The commands that change crime data
-    update the scores themselves.
+    update both themselves.
     """
     with upkeep.connect() as connection:
         priority.give_way(connection)
+        connection.execute("select core.publish_crimes()")
         refresh(connection)

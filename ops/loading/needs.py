@@ -90,8 +90,8 @@ def of_crimes(rows: int, stored: int = 0, edges: int | None = None) -> Needs:
     return Needs(
         "the crimes",
         memory=200e6 + 250 * min(rows, 1e6) + 150 * rated,
-        tables=900 * new + 600 * rated,
-        transient=600 * rows + 1100 * new + 1400 * rated,
+        tables=1200 * new + 600 * rated,
+        transient=600 * rows + 1500 * new + 1400 * rated,
         cpu_s=1e-4 * rows + 5e-5 * new + 8e-5 * rated,
         download=200 * rows,
     )

@@ -14,8 +14,9 @@ from (
     select k.lower_bound
     from core.known_periods as k
     where k.parent = p_parent
-        and not exists (
-            select from pg_catalog.pg_inherits as i where i.inhrelid = k.period and i.inhparent = p_parent and not i.inhdetachpending
+        -- NOT IN reads the catalogue once, and not once for each period. Every query of analytics.crimes runs this.
+        and k.period not in (
+            select i.inhrelid from pg_catalog.pg_inherits as i where i.inhparent = p_parent and not i.inhdetachpending
         )
 ) as absent
 $$;

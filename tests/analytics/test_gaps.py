@@ -62,10 +62,11 @@ def ask(db: psycopg.Connection, query: str) -> tuple[list[tuple], str]:
         ("crimes_of_city('Twon', '2016-03-01')", "Twon on 0 of"),
         ("crimes_of_month('2016-08-01')", "0 of the 31 days"),
         ("crimes_of_year(2019)", "0 of the 365 days"),
-        ("crimes where month = '2016-08-01'", "0 of the 31 days"),
-        ("crimes where month = '2005-01-01'", "months that no crime data cover"),
-        ("crimes where extract(year from local_time) = 2019", "months that no crime data cover"),
-        (f"crimes where month = '2016-03-01' and geom && {EAST}", "only 50 % of Town"),
+        ("crimes where month = '2016-08-01'", "with gaps"),
+        ("crimes where month = '2005-01-01'", "from 2016-03-01 to 2016-11-30"),
+        ("crimes where occurred_at >= '2019-01-01'", "from 2016-03-01 to 2016-11-30"),
+        ("crimes where city = 'town'", "cover only 'Town'"),
+        (f"crimes where month = '2016-03-01' and geom && {EAST}", "on 50 % of its map"),
         ("crimes_by_cell_month where month = '2019-01-01'", "months that no crime data cover"),
         ("crimes_by_cell_year where year = 2019", "months that no crime data cover"),
         ("crimes_by_class_month where month = '2016-12-01' and city = 'Town'", "months that no"),
@@ -86,7 +87,6 @@ def test_an_empty_answer_comes_with_a_warning(shared_db, source: str, warning: s
     "source",
     [
         f"crimes_in({WEST}, '2016-10-01', '2016-11-01')",
-        "crimes where month = '2016-10-01'",
         "crimes_by_cell_month where month = '2016-10-01'",
         "crimes_by_class_month where month = '2016-10-01' and crimes = 1 and covered_days = 31",
         "crimes_by_area_month where month = '2016-10-01' and crimes = 0 and area = 'West'",
@@ -113,6 +113,19 @@ def test_the_data_of_one_city_do_not_hide_the_gap_of_another(shared_db, source, 
     assert warning in ask(shared_db, f"select * from {source} and city = 'Village'")[1]
     covered = "select * from crimes_by_class_month where month = '2016-03-01' and city = 'Town'"
     assert ask(shared_db, covered)[1] == ""
+
+
+def test_the_view_crimes_warns_once_of_what_it_covers(shared_db) -> None:
+    shared_db.execute(
+        "update core.crime_coverage set area = st_multi(st_expand(area, 1)),"
+        " covered_period = multirange(range_merge(covered_period))"
+    )
+    query = "select (select count(*) from crimes as c where c.geom && a.geom) from areas as a"
+    covered = "The crime data cover only 'Town' from 2016-03-01 to 2016-11-30"
+    assert ask(shared_db, query)[1] == covered
+    shared_db.execute("reset role")
+    shared_db.execute("drop table {}".format(*shared_db.execute(f"select {MAY}::text").fetchone()))
+    assert ask(shared_db, query)[1] == f"{covered} with gaps"
 
 
 def test_coverage_gives_the_share_and_the_days(shared_db) -> None:
@@ -151,7 +164,7 @@ def test_a_stray_crime_does_not_pass_for_a_whole_month(shared_db, view: str) -> 
         "drop table {}",
         "alter table core.crime_data detach partition {}",
         """insert into core.crime_key select source, source_id, occurred_at, cell, occurred_at
-        from core.crime_data; truncate {}; select core.note_lost_crimes()""",
+        from core.crime_data; truncate {}; select core.note_lost_crimes(), core.publish_crimes()""",
     ],
     ids=["dropped", "detached", "truncated"],
 )
@@ -168,6 +181,7 @@ def test_a_hidden_category_is_named_whether_or_not_it_has_crimes(shared_db, cate
     shared_db.execute("insert into core.crime_precision values ('*', %s, 'hidden')", [category])
     _, warnings = ask(shared_db, f"select * from crimes_in({WEST}, '2016-03-01', '2016-04-01')")
     assert warnings.endswith(f"left out: {category}")
+    assert ask(shared_db, "select * from crimes")[1].endswith(f"left out: {category}")
 
 
 def test_a_comparison_names_a_partly_covered_area(shared_db) -> None:

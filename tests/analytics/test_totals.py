@@ -29,8 +29,9 @@ values (%s, %s, 32618, st_expand(st_point(%s, %s, 4326), %s))
 CRIME = """
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
-select %s, gen_random_uuid(), %s, st_geohash(g, 5), 'exact', %s, 'x', g
-from st_point(%s, %s, 4326) as g
+select source, gen_random_uuid(), at, st_geohash(g, 5), 'exact', category, 'x', g
+from unnest(%s::text[], %s, %s::text[], %s, %s) as c (source, at, category, lon, lat),
+    st_point(lon, lat, 4326) as g
 """
 TIME = {"month": "month", "year": "extract(year from month)::integer"}
 KIND = {"category": "category", "class": "offence_class"}
@@ -78,7 +79,7 @@ def world(shared_db: psycopg.Connection, request: pytest.FixtureRequest) -> psyc
         )
         for _ in range(1500)
     ]
-    shared_db.cursor().executemany(CRIME, crimes)
+    shared_db.execute(CRIME, [list(column) for column in zip(*crimes, strict=True)])
     shared_db.execute("set search_path = analytics, public; set jit = off")
     return shared_db
 

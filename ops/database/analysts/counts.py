@@ -31,9 +31,9 @@ update core.analytics_settings set counted_until = %s
 def refresh_analytics() -> None:
     """Update the analysts' counts of walks for all completed days.
 
-    Calls for help are counted once their month is over. Only tables that have changed since the
-    last run are read. Workers run this every night. Run it yourself after restoring or importing
-    positions.
+    Calls for help are counted once their month is over. Of the positions, only tables that have
+    changed since the last run are read. The analysts' copy of the crimes is checked too. Workers
+    run this every night. Run it yourself after restoring or importing positions.
     """
     # Take the maintenance lock, so that no user is erased meanwhile. A concurrent erasure could
     # miss the rows that this command adds for that user.
@@ -55,3 +55,8 @@ def refresh_analytics() -> None:
                         connection.execute(_COUNT, [leaf, rows_written])
                     connection.execute(_PUBLISH, [step[0][2] if step else today])
         connection.execute(_END, [today])
+    # A statement on a single partition of crimes fires no trigger. The comparison may wait for an
+    # import, so it runs without the maintenance lock.
+    with upkeep.connect() as connection, bar("Comparing the published crimes"):
+        priority.give_way(connection)
+        connection.execute("select core.publish_crimes()")

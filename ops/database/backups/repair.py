@@ -15,6 +15,8 @@ from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
+_PUBLISHED_FROM = ("cities", "crime_data", "crime_precision", "precision_levels", "published_")
+"""How the names of the tables begin whose repair can outdate the analysts' copy of the crimes."""
 _WHOLE = "Restore the whole database instead: see docs/how-to/back-up-and-restore.md."
 _VERSION = "select digest from core.installed_files"
 
@@ -137,6 +139,8 @@ def _repair(
     for damage in damages:
         if damage.table.partition_set:
             outcomes += PeriodRepair(copy, live, damage, commits).run()
+    if commits and any(each.name.startswith(_PUBLISHED_FROM) for each in tables):
+        live.execute("select core.publish_crimes()")
     return outcomes
 
 

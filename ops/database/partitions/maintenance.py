@@ -76,6 +76,7 @@ def maintain_set(
     def count() -> None:
         if entry.name == "crime_data":
             connection.execute("select core.note_lost_crimes()")
+            connection.execute("select core.publish_crimes(p_times => '{}')")
 
     for step in (premake, guard, adopt, replay, finish_detach, retire_due, fill, count):
         with upkeep.noting_failure(problems):

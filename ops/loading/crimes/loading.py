@@ -128,6 +128,7 @@ def _analyze(connection: psycopg.Connection) -> None:
     # partition separately.
     connection.execute("set default_statistics_target = 10")
     connection.execute("analyze core.crime_data, core.crime_key")
+    connection.execute("analyze core.published_crimes, core.crime_categories")
 
 
 def _refresh_statistics_and_risk(

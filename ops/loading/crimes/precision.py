@@ -8,6 +8,7 @@ import typer
 
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
 
 app = typer.Typer(
     help="How exactly crimes are shown to apps, on maps and to analysts.", no_args_is_help=True
@@ -67,7 +68,8 @@ def set_rule(
         raise OperatorError("--source is empty; leave it out to mean all sources")
     with upkeep.connect() as connection:
         _check_category(connection, category)
-        connection.execute(_SET, [source, category, level.value])
+        with bar("Applying the rule"):
+            connection.execute(_SET, [source, category, level.value])
         console.show(upkeep.rows(connection, _LIST, []), as_json=False)
         if not connection.execute(_IS_LOADED, {"source": source}).rowcount:
             typer.echo(

@@ -318,5 +318,6 @@ def test_a_dropped_month_of_crimes_counts_once_in_the_risk(world, is_refreshed):
     done = world.run(*PARTITION[1].split())
     assert "Repaired" in done.stdout, done.stderr
     assert fingerprint(world.db, "core.crime_data") == crimes
+    assert world.one("select count(*) from analytics.crimes") == crimes[0]
     assert world.one(density) == pytest.approx(risk)
     assert world.one("select count(*) from ops.lost_crimes()") == 0

@@ -82,11 +82,9 @@ def test_an_analysts_query_locks_only_the_partitions_of_the_requested_months(
         "analytics.crimes_in(st_buffer(st_point(-77.01, 38.87), 0.01), '2016-03-02', '2016-03-20')",
     ],
 )
-def test_an_analyst_reads_only_the_crimes_of_her_time_and_place(
+def test_an_analyst_lists_crimes_without_opening_a_partition(
     shared_db: psycopg.Connection, source: str
 ) -> None:
     shared_db.execute("set role analyst")
     shared_db.execute(f"select * from {source}")
-    opened = [name.split("_p")[1].replace("_", "") for (name,) in shared_db.execute(_OPENED)]
-    assert {name[:6] for name in opened} == {"201603"}
-    assert not [name for name in opened if name.endswith("9q8y")]
+    assert shared_db.execute(_OPENED).fetchall() == []

@@ -95,6 +95,24 @@ def test_risk_is_updated_when_a_month_is_retired_and_when_it_is_restored(
     assert db.execute(refreshed).fetchone() == (at,), "nothing was made anew"
 
 
+def test_the_analysts_copy_loses_a_retired_month_and_regains_a_restored_one(
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+) -> None:
+    query = "select count(*), (select count(*) from core.published_crimes) from analytics.crimes"
+    retire(owner, crimes)
+    assert db.execute(query).fetchone() == (40, 40)
+    bring_back(owner, crimes)
+    assert db.execute(query).fetchone() == (60, 60)
+
+    db.execute(
+        "update partman.part_config set retention = '1 year' where parent_table = %s", [CRIMES]
+    )
+    db.execute("select partman.run_maintenance(%s)", [CRIMES])
+    assert db.execute("select count(*) from analytics.crimes").fetchone() == (0,)
+    assert maintenance.maintain_set(owner, crimes).problem is None
+    assert db.execute(query).fetchone() == (20, 20), "the restored month is kept for a week"
+
+
 def test_a_month_that_is_detached_by_hand_is_noticed_by_maintenance(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:

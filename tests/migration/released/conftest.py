@@ -11,7 +11,7 @@ import pytest
 from ops.database.schema.migrations import known
 from ops.database.schema.upgrade import bring_up_to_date, state_of
 from tests.migration.awkward_rows import add_awkward_rows
-from tests.migration.released.upgrades import Upgrade, rows_of
+from tests.migration.released.upgrades import Upgrade, crime_totals, rows_of
 from tests.migration.releases import DATABASE, DUMPS, RELEASES, server_of
 
 
@@ -25,10 +25,10 @@ def upgrade_of(cluster_directory: Path) -> Iterator[Callable[[str], Upgrade]]:
             primary = servers.enter_context(server_of(name, cluster_directory / "releases" / name))
             with psycopg.connect(primary.conninfo(DATABASE)) as connection:
                 add_awkward_rows(connection, name)
-                before = rows_of(connection)
+                before, totals = rows_of(connection), crime_totals(connection)
                 rerun = {source.digest for source in state_of(connection, known()).outdated}
             list(bring_up_to_date(primary.conninfo(DATABASE), known()))
-            return Upgrade(name, primary, before, rerun)
+            return Upgrade(name, primary, before, rerun, totals)
 
         yield upgrade
 

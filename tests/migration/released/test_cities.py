@@ -4,7 +4,7 @@ import psycopg
 import pytest
 
 from tests.migration.awkward_rows import HOURS
-from tests.migration.released.upgrades import Upgrade, only
+from tests.migration.released.upgrades import Upgrade, crime_totals, only
 
 pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
@@ -26,6 +26,15 @@ def test_analysts_see_the_same_risk(upgrade: Upgrade, migrated: psycopg.Connecti
     _, stored = upgrade.before["core.street_risks"]
     assert stored
     assert not stored - {row for (row,) in migrated.execute(query)}
+
+
+def test_analysts_count_the_same_crimes(upgrade: Upgrade, migrated: psycopg.Connection) -> None:
+    totals = crime_totals(migrated)
+    [(stored,)] = migrated.execute("select count(*) from core.crime_data where source <> 'people'")
+    assert sum(crimes for _, crimes in totals["crimes_by_cell_year"]) == stored
+    # Versions before 1.0.0 withheld small groups, or assigned crimes to cities by another rule.
+    if not upgrade.name.startswith(("266efe9", "6ff6b81", "9f1e343")):
+        assert {view: totals[view] for view in upgrade.totals} == upgrade.totals
 
 
 @only("9f1e343")

@@ -59,11 +59,23 @@ class Upgrade:
     before: Tables
     rerun: set[str]
     """The digests of the files of sql/ that the migration had to run."""
+    totals: dict[str, set[tuple]]
+    """The result of `crime_totals` before the migration."""
 
 
 def only(*names: str) -> pytest.MarkDecorator:
     """Run a test on these databases instead of all."""
     return pytest.mark.parametrize("upgrade", names, indirect=True)
+
+
+def crime_totals(connection: psycopg.Connection) -> dict[str, set[tuple]]:
+    """Return each city's total in each of the analysts' views of crimes."""
+    views = "select viewname from pg_views where schemaname = 'analytics' and viewname ~ '^crimes'"
+    query = "select city, sum({0}) from analytics.{1} group by city having sum({0}) > 0"
+    return {
+        view: set(connection.execute(query.format(1 if view == "crimes" else "crimes", view)))
+        for (view,) in connection.execute(views)
+    }
 
 
 def rows_of(connection: psycopg.Connection) -> Tables:

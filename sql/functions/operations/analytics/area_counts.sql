@@ -2,23 +2,30 @@ create or replace function analytics.area_counts(p_area_id integer, p_month date
 returns table (category text, crimes bigint)
 language plpgsql stable strict parallel unsafe security definer
 set search_path = core, public, pg_temp
+set max_parallel_workers_per_gather = '0'
+set jit = 'off'
 rows 23
 as $$
+declare
+    v_area core.areas;
 begin
+    select a.* into v_area from core.areas as a where a.area_id = p_area_id;
     return query
     with counts as (
         select p.category, count(*) as crimes
-        from core.areas as a
-        inner join core.cities as c on core.public_reach(c) && a.geom
-        cross join date_trunc('month', p_month::timestamp) as m (first_day)
-        cross join lateral core.public_crimes(
-            c, a.geom, m.first_day at time zone c.time_zone, (m.first_day + interval '1 month') at time zone c.time_zone
-        ) as p
-        -- A crime on the line between two areas counts only for the first.
-        where a.area_id = p_area_id and (st_contains(a.geom, p.geom) or not exists (
-            select 1 from core.areas as o
-            where (o.city_id, o.layer) = (a.city_id, a.layer) and o.area_id < a.area_id and st_touches(o.geom, p.geom)
-        ))
+        from core.analysts_crimes as p
+        where p.month = date_trunc('month', p_month::timestamp)::date
+            and st_y(p.geom) between st_ymin(v_area.geom) and st_ymax(v_area.geom)
+            and st_x(p.geom) between st_xmin(v_area.geom) and st_xmax(v_area.geom)
+            and case
+                when not st_intersects(v_area.geom, p.geom) then false
+                -- A crime on the line between two areas counts only for the first.
+                else st_contains(v_area.geom, p.geom) or not exists (
+                    select 1 from core.areas as o
+                    where (o.city_id, o.layer) = (v_area.city_id, v_area.layer) and o.area_id < p_area_id
+                        and st_touches(o.geom, p.geom)
+                )
+            end
         group by p.category
     )
 

@@ -10,6 +10,10 @@ declare
     v_first constant timestamp := date_trunc(p_unit, p_day::timestamp);
     v_next constant timestamp := v_first + ('1 ' || p_unit)::interval;
     v_reaches constant geometry[] := array(select core.public_reach(c) from core.cities as c);
+    -- A crime in these boxes has been published, however far it was moved. Skipping it saves coarsening it again.
+    v_published constant geometry[] := array(
+        select c.walkable_bounds from core.cities as c where not exists (select from core.crime_precision as r where r.level = 'hidden')
+    );
     v_since timestamptz;
     v_until timestamptz;
 begin
@@ -26,8 +30,9 @@ begin
         inner join core.cities as c on c.city_id = v.city_id
         order by v.source, v.city_id
     ),
-    crimes as materialized (
-        select st_geohash(s.geom, p_cell_length) collate "C" as cell, d.category, d.source, d.occurred_at, s.is_hidden, s.geom
+    unpublished as materialized (
+        -- Hidden crimes, and those outside all cities, may be counted but not listed, so the analysts' copy lacks them.
+        select st_geohash(s.geom, p_cell_length) collate "C" as cell, d.category, d.source, d.occurred_at, s.is_hidden
         from core.crime_data as d
         -- core.shown_crime needs a time zone only to coarsen the time, which is not used here, so any zone will do. The
         -- filters below can use the stored time, because coarsening never moves a crime to another month.
@@ -37,35 +42,38 @@ begin
             -- Exclude incidents reported by users. One person may have reported a whole group, and the reports
             -- disappear when that person is erased.
             and d.source <> 'people'
+            and not d.geom && any(v_published)
+            and (s.is_hidden or not s.geom && any(v_reaches))
     ),
     cells as materialized (
-        -- Looking up each crime's city is slow, and needed only if several cities are near the cell.
-        select b.cell, (select p.city_id from core.city_of_place(x.box) as p) as city_id, n.reaches
-        from (select distinct k.cell from crimes as k) as b
-        cross join lateral core.geohash_box(b.cell) as x (box)
-        cross join lateral (select array_agg(r.reach) from unnest(v_reaches) as r (reach) where r.reach && x.box) as n (reaches)
-    ),
-    placed as materialized (
         -- The hidden crimes of a cell stay together. A border could cut off a sliver of the cell, and the city's total
         -- would then show that they happened there.
-        select k.cell, k.category, k.source, k.occurred_at, k.is_hidden, case
-            when k.is_hidden then b.city_id
-            when cardinality(b.reaches) > 1 then (select p.city_id from core.city_of_place(k.geom) as p)
-            when b.reaches[1] && k.geom then b.city_id
-        end as city_id
+        select b.cell, (select p.city_id from core.city_of_place(core.geohash_box(b.cell)) as p) as city_id
+        from (select distinct k.cell from unpublished as k) as b
+    ),
+    placed as materialized (
+        select k.*, case when k.is_hidden then b.city_id end as city_id
         -- A full join cannot be a nested loop, which the planner would choose for rows without statistics.
-        from crimes as k full join cells as b on b.cell = k.cell
+        from unpublished as k full join cells as b on b.cell = k.cell
+    ),
+    crimes as (
+        select p.city, st_geohash(p.geom, p_cell_length) collate "C" as cell, p.category, false as is_hidden
+        from core.analysts_crimes as p
+        where p.month >= v_first::date and p.month < v_next::date
+        union all
+        select c.name, k.cell, k.category, k.is_hidden
+        from placed as k
+        left join core.cities as c on c.city_id = k.city_id
+        left join zones as z on z.source = k.source
+        where date_trunc(p_unit, k.occurred_at at time zone coalesce(c.time_zone, z.time_zone, 'UTC')) = v_first
     )
     select
-        c.name, k.cell collate "default", k.category,
+        k.city, k.cell collate "default", k.category,
         count(*) filter (where not k.is_hidden), count(*) filter (where k.is_hidden), core.geohash_box(k.cell)
-    from placed as k
-    left join core.cities as c on c.city_id = k.city_id
-    left join zones as z on z.source = k.source
-    where date_trunc(p_unit, k.occurred_at at time zone coalesce(c.time_zone, z.time_zone, 'UTC')) = v_first
-    group by c.name, k.cell, k.category
+    from crimes as k
+    group by k.city, k.cell, k.category
     -- The order in which groups are found would reveal something of the stored rows.
-    order by k.cell, k.category, c.name;
+    order by k.cell, k.category, k.city;
 end
 $$;
 

@@ -1,5 +1,3 @@
--- This is a function, not a query inside the view, because EXPLAIN ANALYZE of a filter on the stored times would reveal
--- when a coarsened or hidden crime happened.
 create or replace function analytics.crimes_of_city(p_city text, p_month date)
 returns table (occurred_at timestamptz, time_precision text, category text, geom geometry)
 language sql stable strict parallel unsafe security definer
@@ -10,12 +8,10 @@ as $$
 select core.warn_of_gaps(c.walkable_bounds, p_city, m.first_day::date, (m.first_day + interval '1 month')::date)
 from date_trunc('month', p_month::timestamp) as m (first_day) left join core.cities as c on c.name = p_city;
 
-select p.*
-from core.cities as c
-cross join date_trunc('month', p_month::timestamp) as m (first_day)
-cross join lateral core.public_crimes(c, null, m.first_day at time zone c.time_zone, (m.first_day + interval '1 month') at time zone c.time_zone) as p
-where c.name = p_city
-order by p.occurred_at, st_x(p.geom), st_y(p.geom), p.category collate "C", p.time_precision collate "C"
+select c.occurred_at, c.time_precision, c.category, c.geom
+from core.analysts_crimes as c
+where c.city = p_city and c.month = date_trunc('month', p_month::timestamp)::date
+order by c.occurred_at, st_x(c.geom), st_y(c.geom), c.nth
 $$;
 
 comment on function analytics.crimes_of_city(text, date) is

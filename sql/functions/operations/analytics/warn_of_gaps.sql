@@ -23,14 +23,9 @@ begin
             format('The crime data cover only %s %% of %s', round(100 * v_found.covered_share), p_name)
         );
     end if;
-    if not exists (select from core.crime_precision as r where r.level = 'hidden') then
-        return;
-    end if;
-    select string_agg(distinct h.category, ', ') into v_hidden
-    from core.shown_categories(v_found.sources) as k cross join unnest(k.hidden) as h (category)
-    where h.category not like '%reported by people';
+    v_hidden := core.hidden_categories_warning(v_found.sources);
     if v_hidden is not null then
-        perform core.warn_once('hidden', 'Crimes of these hidden categories may be left out: ' || v_hidden);
+        perform core.warn_once('hidden', v_hidden);
     end if;
 end
 $$;

@@ -1,20 +1,19 @@
 create or replace view analytics.crimes as
 select
-    format('%s %s %s', c.city_id, m.month, p.nth) as id,
-    c.name as city,
-    m.month,
-    p.occurred_at,
-    p.occurred_at at time zone c.time_zone as local_time,
-    p.time_precision,
-    p.category,
+    c.city_id || to_char(c.local_time, ' YYYY-MM-DD HH24:MI:SS.US ') || c.nth as id,
+    c.city,
+    c.month,
+    c.occurred_at,
+    c.local_time,
+    c.time_precision,
+    c.category,
     k.offence_class,
-    p.geom::geometry (point, 4326) as geom
-from core.cities as c
-cross join core.queried_months as m
-cross join lateral analytics.crimes_of_city(c.name, m.month) with ordinality as p (occurred_at, time_precision, category, geom, nth)
-left join core.crime_categories as k on p.category = k.category;
-comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. The other views give the same totals, except that crimes_by_cell_month and crimes_by_class_month add the hidden crimes that anonymity allows. A place or time without data has no rows, and brings a warning. Filters on month and city read only those partitions. All other filters are applied afterwards, so use the function crimes_in for a polygon.';
-comment on column analytics.crimes.id is 'A unique key. It changes when crimes are imported.';
+    c.geom
+from core.analysts_crimes as c
+left join core.crime_categories as k on c.category = k.category
+where (select analytics.warn_of_limits());
+comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. The other views give the same totals, except that crimes_by_cell_month and crimes_by_class_month add the hidden crimes that anonymity allows. A place or time without data has no rows, so every query brings a warning that says what is covered. Filters and joins on geom, occurred_at, local_time and month use indexes.';
+comment on column analytics.crimes.id is 'A unique key made of city, local time and a number. It may change when crimes are imported.';
 comment on column analytics.crimes.city is 'The city of the place: the smallest whose map (a rectangle) includes it, or else the smallest within 5 km.';
 comment on column analytics.crimes.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes.occurred_at is 'When the crime happened, or the start of its day or month.';

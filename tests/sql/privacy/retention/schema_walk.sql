@@ -12,7 +12,7 @@ insert into reasons values
     false, 'These positions are of the map.'
 ),
 (
-    '{core.crime_candidates,core.crime_changes,core.crime_coverage,core.crime_data,core.recent_crimes}',
+    '{core.crime_candidates,core.crime_changes,core.crime_coverage,core.crime_data,core.published_crimes,core.recent_crimes}',
     false, 'These positions are of crimes, and name nobody. A reported incident leaves them with its row in core.incident_reports.'
 ),
 ('{core.alert_chains,core.owed_messages}', false, 'They have only the id of an alert, which names nobody once the alert is anonymised.'),
