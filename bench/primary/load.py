@@ -101,12 +101,17 @@ class Load:
         walk = self._town.new_walk()
         caller, ids = _caller(walk.user_id), {"journey_id": walk.journey_id}
         self._schedule(due + self._every_s, walk, caller)
-        await self._call("start_journey", caller, due, ids | walk.route.trip)
+        await self._insist("start_journey", caller, due, ids | walk.route.trip)
         if walk.is_watched:
             arrival = datetime.fromtimestamp(due + 3600, UTC)
             watch = {"expected_at": arrival, "route": walk.route.geojson}
-            await self._call("watch_journey", caller, time.time(), ids | watch)
+            await self._insist("watch_journey", caller, time.time(), ids | watch)
             await self._call("share_journey", caller, time.time(), ids)
+
+    async def _insist(self, name: str, caller: Caller, due: float, named: dict[str, Any]) -> None:
+        """Repeat a call on which the rest of a walk depends, as a phone does."""
+        while await self._call(name, caller, due, named) is None and not self.is_stopped:
+            await asyncio.sleep(1)
 
     async def _upload(self, due: float, walk: Walk, caller: Caller) -> None:
         points = [

@@ -155,7 +155,7 @@ async def measure(server: BenchServer, order: Order) -> Measured:
             statements = await asyncio.to_thread(attribution.read, statistics)
             before = await _counters(server, db)
             load.latencies.clear()
-            load.failures.clear()
+            warm_up_failures, load.failures = load.failures, Counter()
             migration = asyncio.create_task(asyncio.to_thread(_migrate, server, order))
             delays = await _observe(db, load, order.seconds, migration)
             used = await _counters(server, db)
@@ -175,6 +175,7 @@ async def measure(server: BenchServer, order: Order) -> Measured:
         "given": order.given,
         "has_passed": all(each.reached is not False for each in results),
         "failures": load.failures,
+        "warm_up_failures": warm_up_failures,
         "primary_cores": cores,
         "idle_cores": used["CPU: idle"] / used["seconds"],
         "all_wal_mb_second": used["wal"] / used["seconds"] / 1e6,
