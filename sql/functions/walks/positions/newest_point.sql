@@ -2,8 +2,13 @@ create or replace function core.newest_point(p_journey core.journeys) returns co
 language plpgsql stable parallel safe security invoker
 as $$
 declare
-    v_points core.journey_points [] := core.recent_points(p_journey, clock_timestamp() + core.clock_tolerance(), false);
+    v_points core.journey_points [];
 begin
+    -- Many walks have no positions, and core.recent_points plans its query on every call.
+    if p_journey.points_until is null then
+        return null;
+    end if;
+    v_points := core.recent_points(p_journey, clock_timestamp() + core.clock_tolerance(), false);
     -- If any of the latest positions is inaccurate, also read the usable positions before them. core.shown_points needs
     -- those for comparison, however many inaccurate positions have arrived since.
     if exists (select from unnest(v_points) as p where core.position_quality(p.accuracy_m) <> 'good') then

@@ -3,6 +3,9 @@ language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 -- For a small group a custom plan looks cheaper, so PostgreSQL would otherwise plan the queries on every call.
 set plan_cache_mode = 'force_generic_plan'
+-- The plans are kept, so they must use the indexes even if they are made while few people walk.
+set enable_seqscan = 'off'
+set jit = 'off'
 as $$
 declare
     v_user_ids uuid [];
