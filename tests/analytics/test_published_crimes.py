@@ -141,7 +141,7 @@ def test_order_ids_and_plans_do_not_depend_on_secrets(shared_db) -> None:
     thefts = [crime("theft", hours) for hours in (50, 300, 723)]
     one = seen(crime("robbery", 20), crime("robbery", 722, -76.99))
     unlisted = crime("homicide", 90), crime("theft", 90, -76)
-    other = seen(crime("robbery", 400, -77.0004), crime("robbery", 60, -76.9901), *unlisted)
+    other = seen(crime("robbery", 200, -77.0004), crime("robbery", 60, -76.9901), *unlisted)
     assert len(one[0]) == 5
     assert one == other
 
