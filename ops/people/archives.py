@@ -115,6 +115,7 @@ def _rewrite(
         ).format(draft, parent)
     )
     try:
+        connection.execute("select core.skip_position_statistics(%s)", [draft.as_string()])
         others = (row for row in archive.rows(entry) if not is_theirs(row))
         kept = archive.copy(connection, others, draft.as_string(connection))
         if kept + removed != entry.row_count:

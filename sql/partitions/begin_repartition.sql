@@ -25,6 +25,7 @@ begin
 
     execute format('create table %s (like %s including generated) partition by range (cell)', v_parts.staging, p_period);
     execute format('comment on table %s is %L', v_parts.staging, format('New leaves of %s, until they take their place.', p_period));
+    perform core.skip_position_statistics(v_parts.staging::regclass);
     perform core.stage_leaf(v_id, u.prefix) from unnest(p_prefixes) as u (prefix);
     if v_has_default then
         perform core.stage_leaf(v_id, '');

@@ -14,6 +14,8 @@ begin
         if core.partition_template(p_parent) is not null then
             perform partman.inherit_template_properties(v_parent, v_schema, v_table.relname);
         end if;
+    else
+        perform core.skip_position_statistics(p_table);
     end if;
     if (core.partman_config(p_parent) ->> 'inherit_privileges')::boolean then
         perform partman.apply_privileges(v_schema, split_part(v_parent, '.', 2), v_schema, v_table.relname);

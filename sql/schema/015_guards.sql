@@ -2,7 +2,7 @@
 -- `saferoute check` the statement that a superuser must run.
 
 -- These functions of PostGIS read a table's statistics or index without checking the caller's rights. They would tell
--- an analyst where walkers are, to a few metres. The planner does not need the privilege.
+-- an analyst where crimes were, to a few metres. The planner does not need the privilege.
 do $$
 declare
     v_function regprocedure;
@@ -18,19 +18,12 @@ begin
 end
 $$;
 
--- The functions of the event triggers stand in public and belong to the superuser, because they run with the rights
--- of whoever changes the schema.
+-- The functions of the event triggers stand in public and belong to the admin, because they run with the rights of
+-- whoever changes the schema. Some providers allow event triggers without a superuser, so we always try.
 do $guards$
 declare
     v_function regprocedure;
 begin
-    if current_setting('is_superuser') = 'off' then
-        if not exists (select from pg_catalog.pg_event_trigger as t where t.evtname = 'saferoute_require_grant') then
-            alter default privileges revoke execute on functions from public;
-        end if;
-        return;
-    end if;
-
     -- PostgreSQL lets everybody execute a new function, which in schema api means without a token. Default privileges
     -- cannot change that for one schema, and for all schemas they would close the functions of later extensions too.
     create or replace function public.saferoute_require_grant() returns event_trigger
@@ -115,5 +108,9 @@ begin
     when tag in ('CREATE PUBLICATION', 'ALTER PUBLICATION')
     execute function public.saferoute_guard_publications();
     comment on event trigger saferoute_guard_publications is 'Refuses a publication that would stop updates.';
+exception when insufficient_privilege or feature_not_supported then
+    if not exists (select from pg_catalog.pg_event_trigger as t where t.evtname = 'saferoute_require_grant') then
+        alter default privileges revoke execute on functions from public;
+    end if;
 end
 $guards$;

@@ -51,6 +51,22 @@ class Provider:
         }
         return saferoute_here("--on", self.file, "install", *options, **urls)
 
+    def grant_what_providers_grant(self):
+        self.run("alter role dba createrole createdb")
+        self.run("grant pg_monitor to dba with admin option")
+        self.run("create database walks owner dba")
+        # A managed-database provider lets its admin role create these extensions. On our test
+        # server only a superuser may do that, so the superuser creates them here.
+        self.run("create extension postgis; create extension pgrouting", "walks")
+        if self.run("select current_setting('server_version_num')::integer < 160000") == [(True,)]:
+            self.run(  # pg_partman 4 needs a superuser too
+                "create schema partman authorization dba;"
+                "create extension pg_partman schema partman;"
+                "grant all on all tables in schema partman to dba with grant option;"
+                "grant all on all routines in schema partman to dba with grant option",
+                "walks",
+            )
+
     def outside(self):
         """Return the server-wide state: roles, their memberships and settings, and databases."""
         return self.run("""

@@ -25,26 +25,10 @@ PUBLIC_FUNCTIONS = """select proname from pg_proc
 """
 
 
-def grant_what_providers_grant(provider):
-    provider.run("alter role dba createrole createdb")
-    provider.run("grant pg_monitor to dba with admin option")
-    provider.run("create database walks owner dba")
-    # A managed-database provider lets its admin role create these extensions. On our test server
-    # only a superuser may do that, so the superuser creates them here.
-    provider.run("create extension postgis; create extension pgrouting", "walks")
-    if provider.run("select current_setting('server_version_num')::integer < 160000") == [(True,)]:
-        provider.run(  # pg_partman 4 needs a superuser too
-            "create schema partman authorization dba; create extension pg_partman schema partman;"
-            "grant all on all tables in schema partman to dba with grant option;"
-            "grant all on all routines in schema partman to dba with grant option",
-            "walks",
-        )
-
-
 def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
     provider, monkeypatch
 ):
-    grant_what_providers_grant(provider)
+    provider.grant_what_providers_grant()
     provider.run("create role analyst login password 'theirs'")
     provider.run("create database shop owner analyst")
     before = provider.outside()

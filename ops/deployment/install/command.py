@@ -90,6 +90,7 @@ def install(
             list(migrate.apply(wanted.admin_conninfo))
         with step("Creating passwords, partitions and the signing key"):
             _finish(wanted, sets_passwords=not shares_roles)
+        findings += _missing_guards(wanted)
     except psycopg.Error as error:
         raise OperatorError(
             f"The installation failed: {addresses.reason(error)}. Correct the cause, and run "
@@ -211,6 +212,12 @@ def _finish(wanted: Settings, *, sets_passwords: bool) -> None:
         connection.execute("select core.ensure_partitions()")
     if not signing_keys.read(wanted.signing_keys_directory):
         signing_keys.add(wanted.signing_keys_directory)
+
+
+def _missing_guards(wanted: Settings) -> list[Finding]:
+    with psycopg.connect(wanted.owner_conninfo) as connection:
+        found = connection.execute("select level, says from core.open_doors()")
+        return [Finding("guards", level, says) for level, says in found]
 
 
 def _show(findings: list[Finding]) -> None:

@@ -11,14 +11,7 @@ with functions as (
     where p.prorettype not in ('trigger'::regtype, 'event_trigger'::regtype)
 )
 
-select 'warning', format(
-    'analysts can read where walkers are through the statistics of PostGIS. Before you give anybody their password, '
-    'have a superuser run `revoke execute on function %s from public, analyst`',
-    string_agg(f.signature, ', ' order by f.signature)
-)
-from functions as f
-where f.nspname = 'public' and f.reads_stats and has_function_privilege('analyst', f.oid, 'execute')
-having count(*) > 0
+select 'warning', l.says from core.postgis_leaks() as l (says)
 union all
 select 'warning', format(
     'anybody can call %1$s without a token. Run `revoke execute on routine %1$s from public`, and grant it to '
@@ -35,7 +28,8 @@ where f.prosecdef and not f.reads_stats and has_function_privilege('public', f.o
     and has_schema_privilege('analyst', f.nspname, 'usage')
 union all
 select 'warning', format(
-    'event triggers are missing or disabled, so %s. Have a superuser run the script of `saferoute install --sql`',
+    'event triggers are missing or disabled, so %s. Have a superuser run the script of `saferoute install --sql`. '
+    'On a managed server, that works only if the provider lets your admin create event triggers',
     string_agg(g.consequence, ', and ')
 )
 from (values

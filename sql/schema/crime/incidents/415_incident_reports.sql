@@ -77,7 +77,8 @@ comment on column core.incident_reports.decisions is 'Every moderator''s decisio
 comment on column core.incident_reports.note_digest is 'A digest of the note that ignores case, spaces and punctuation, used to detect copied reports. It is null for short notes, which different people often word identically.';
 create index if not exists incident_reports_user on core.incident_reports (user_id, reported_at);
 create index if not exists incident_reports_state on core.incident_reports (state, reported_at);
-create index if not exists incident_reports_geom on core.incident_reports using gist (geom);
+-- PostGIS would show the extent of a GiST index to every role.
+create index if not exists incident_reports_place on core.incident_reports using spgist (geom);
 create index if not exists incident_reports_note on core.incident_reports (note_digest) where note_digest is not null;
 create index if not exists incident_reports_expired on core.incident_reports (expires_at);
 grant select, insert, update on core.incident_reports to saferoute_api;

@@ -30,17 +30,12 @@ begin
 end
 $$;
 
--- No query searches these geometries. Sampling them took most of the time of an analysis, because every route had to be
--- fetched from out-of-line storage.
-alter table core.watches
-alter column route set statistics 0,
-alter column route_m set statistics 0,
-alter column destination_m set statistics 0,
-alter column last_position set statistics 0,
-alter column start_m set statistics 0,
-alter column checkpoints_m set statistics 0,
-alter column still_at set statistics 0;
-alter table core.live_positions alter column geom set statistics 0;
+-- People's positions get no statistics. A migration does the same for existing partitions, and deletes what is stored.
+select core.skip_position_statistics(c.oid)
+from pg_catalog.pg_class as c
+where
+    c.relnamespace = 'core'::regnamespace and c.relkind in ('r', 'p') and not c.relispartition
+    and pg_has_role(c.relowner, 'usage');
 
 -- New leaf partitions get a small sample when they are created. Give it also to the existing leaves that will still
 -- receive positions.

@@ -33,7 +33,7 @@ order by wasted_bytes desc nulls last, dead_rows desc;
 comment on view ops.bloat is 'The dead rows and the estimated unused space of each table, worst first. Ask the primary.';
 comment on column ops.bloat.relation is 'The table or partition.';
 comment on column ops.bloat.table_bytes is 'Its size at the last vacuum or analysis, without indexes and TOAST.';
-comment on column ops.bloat.wasted_bytes is 'An estimate of what rewriting it would free. It is null unless every column has statistics that saferoute_owner may read.';
+comment on column ops.bloat.wasted_bytes is 'An estimate of what rewriting it would free. It is null unless every column is a point, or has statistics that saferoute_owner may read.';
 comment on column ops.bloat.live_rows is 'The estimated number of rows.';
 comment on column ops.bloat.dead_rows is 'Old row versions that vacuum has not removed yet.';
 comment on column ops.bloat.dead_percent is 'Their share of all row versions.';
