@@ -84,7 +84,9 @@ class Plan:
             typer.echo(f"Left out: {', '.join(self.without)}.")
         statements = defaultdict(list)
         for each in self.manual:
-            key = each["changed_at"], each["operation"], each["table_name"], each.get("has_keys")
+            cause = "A migration's" if each.get("is_migration") else "The manual"
+            operation = f"{cause} {each['operation']}"
+            key = each["changed_at"], operation, each["table_name"], each.get("has_keys")
             statements[key].append(each["column_name"])
         for (at, operation, table, has_keys), names in statements.items():
             columns = ", ".join(sorted(filter(None, names)))
@@ -96,7 +98,7 @@ class Plan:
                 outcome = "is undone in the rows that it changed"
             elif has_keys and table in ("alerts", "watches"):
                 outcome = "is undone, except in ended ones that began after the moment"
-            typer.echo(f"The manual {operation} of {what} at {at} {outcome}.")
+            typer.echo(f"{operation} of {what} at {at} {outcome}.")
         for table, problem in self.problems.items():
             typer.echo(f"Not carried over: core.{table} {problem}.")
 

@@ -3,6 +3,7 @@
 import psycopg
 import pytest
 
+from ops.database.backups.carry_over import Plan
 from tests.support.restores import CODES, HOOK, PEOPLE, SOS, WALK, WRONG_NUMBER, World
 
 EXTEND = "api.extend_watch(tests.walk_id(), date_trunc('hour', now()) + interval '4 hours')"
@@ -232,6 +233,18 @@ def test_a_migration_is_no_decision(world, undone):
     assert world.one("select address from core.contacts where name = 'Mum'") == "+442079460123"
     assert world.one("select count(*) from core.saved_places") == 1
     assert world.one(DEADLINE) == extended
+
+
+def test_the_plan_does_not_call_a_migration_manual(world, capsys):
+    plan = Plan(world.one("select clock_timestamp()"), ())
+    world.db.execute(MIGRATE.format(WRONG_NUMBER))
+    world.db.execute("update core.watches set note = 'wrong'")
+    for batch in world.one("select core.what_outlives_a_restore(%s)", plan.moment)["batches"][1:]:
+        plan.add(batch)
+    plan.show()
+    said = capsys.readouterr().out
+    assert "A migration's update of core.contacts" in said
+    assert "The manual update of core.watches" in said
 
 
 def test_a_migration_that_runs_again_after_a_restore_is_not_undone(world):

@@ -33,7 +33,8 @@ begin
     if to_regclass('core.manual_changes') is null or (core.is_migrating() and tg_table_name = 'decisions') then
         return null;
     elsif v_key is null or to_regclass('core.manual_rows') is null then
-        insert into core.manual_changes (table_name, operation) values (tg_table_name, lower(tg_op))
+        insert into core.manual_changes (table_name, operation, is_migration)
+        values (tg_table_name, lower(tg_op), core.is_migrating())
         on conflict do nothing;
         return null;
     elsif core.is_migrating() then
@@ -56,8 +57,8 @@ begin
             where o.fields is distinct from n.fields
             returning fields
         )
-        insert into core.manual_changes (table_name, operation, column_name, has_keys)
-        select distinct $1, $5, jsonb_object_keys(coalesce(fields, '{"": null}')), true from noted
+        insert into core.manual_changes (table_name, operation, column_name, has_keys, is_migration)
+        select distinct $1, $5, jsonb_object_keys(coalesce(fields, '{"": null}')), true, core.is_migrating() from noted
         on conflict do nothing
     $q$, v_rows, case tg_op when 'UPDATE' then 'new_rows as t' else 'old_rows as t where false' end)
     using tg_table_name, clock_timestamp(), tg_argv[0] = 'values', v_migration, lower(tg_op);

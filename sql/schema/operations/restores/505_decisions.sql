@@ -37,12 +37,14 @@ create table if not exists core.manual_changes (
     operation text,
     column_name text default '',
     has_keys boolean not null default false,
+    is_migration boolean not null default false,
     primary key (changed_at, table_name, operation, column_name)
 );
 comment on table core.manual_changes is 'The statements that deleted or updated rows of core.carried_tables by hand or in a migration, and the repairs of tables.';
 comment on column core.manual_changes.changed_at is 'When the statement began. A restore to this time is just before it.';
 comment on column core.manual_changes.column_name is 'A column whose value an update changed; empty if unknown, or for a deletion.';
 comment on column core.manual_changes.has_keys is 'Whether the statement''s rows were noted in core.manual_rows.';
+comment on column core.manual_changes.is_migration is 'Whether `saferoute migrate` ran the statement.';
 
 create table if not exists core.manual_rows (
     table_name text,
