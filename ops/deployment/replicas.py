@@ -92,6 +92,8 @@ def remove(
     It stops serving reads, and the primary stops retaining WAL for it. You cannot remove the
     primary, the last replica or a synchronous standby. In the local profile its data are deleted.
     With Patroni they stay on its host, and `add` brings it back.
+
+    On one machine, it also drops an unused replication slot that belongs to none of the servers.
     """
     if _is_managed():
         members.refuse_to_remove(name)
@@ -102,6 +104,11 @@ def remove(
     if local_replicas.is_leftover(profile, name):
         local_replicas.clear(profile, name)
         typer.echo(f"{name} was already removed. Its remaining files are now deleted too.")
+        return
+    if local_replicas.is_orphaned_slot(profile, name):
+        _confirm(f"Drop the slot {name}? A standby that still needs it must be copied anew.", yes)
+        local_replicas.drop_slot(profile, name)
+        typer.echo(f"Dropped the replication slot {name}.")
         return
     node = local_replicas.find(profile, name)
     local_replicas.refuse_to_remove(profile, node)

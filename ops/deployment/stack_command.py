@@ -19,6 +19,7 @@ from ops.database.backups import health as backup_health
 from ops.database.backups.recovery import find_way
 from ops.database.partitions import health
 from ops.deployment import checklist, stalls
+from ops.deployment.checklist import capacity
 from ops.deployment.local import (
     backups,
     certificates,
@@ -214,6 +215,9 @@ def status() -> None:
         if unfinished.note(find_profile()).exists():
             advice = "A restore is unfinished. If it was interrupted, run it again."
         typer.echo(f"Down: {', '.join(down)}. {advice}")
+        for level, text, *_ in capacity.disks(settings()):
+            if level == "problem":
+                typer.echo(f"This may be why: {text}.")
     if down or stalls.show():
         raise typer.Exit(1)
 

@@ -308,6 +308,22 @@ def test_check_lists_what_a_trial_installation_lacks_for_production(stack: Stack
     }
     assert {"Redis", "pg_dump", "database"} <= {e["subject"] for e in found if e["level"] == "ok"}
 
+    done = saferoute("check", **stack.environment)
+    broken, _, steps = done.stdout.partition("Before going live:")
+    assert (done.returncode, "PROBLEM" in done.stdout) == (1, False), broken
+    assert "the backups are on this machine" in steps
+
+
+def test_the_advice_for_an_orphaned_slot_works(stack: Stack) -> None:
+    with stack.connect("admin", "primary") as db:
+        db.execute("select pg_create_physical_replication_slot('old_replica', true)")
+        said = saferoute("check", **stack.environment).stdout
+        [advice] = re.findall("PROBLEM  replicas .*?`saferoute (.*?)`", said)
+        done = saferoute(*advice.split(), "--yes", **stack.environment)
+        assert done.returncode == 0, done.stderr
+        slots = db.execute("select slot_name from pg_replication_slots order by 1").fetchall()
+    assert slots == [("analysts",), ("replica",)]
+
 
 def test_up_succeeds_if_no_sample_walk_can_be_found(stack: Stack, tmp_path: Path) -> None:
     """The map has two identical, unconnected street networks 1.5 km apart.

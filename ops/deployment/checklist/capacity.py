@@ -1,6 +1,7 @@
 """Checks of what can fill up: Redis, the disks and the backups."""
 
 import asyncio
+import glob
 import os
 import shutil
 from contextlib import suppress
@@ -16,7 +17,13 @@ from common.redis.failures import describe
 from common.settings import Settings, environment_file
 from ops.database.backups import beside, pgbackrest, recovery, unrepaired
 from ops.database.backups import health as backup_health
-from ops.deployment.checklist.context import TIMEOUT_S, Verdicts, connect, own_profile
+from ops.deployment.checklist.context import (
+    FOR_GOING_LIVE,
+    TIMEOUT_S,
+    Verdicts,
+    connect,
+    own_profile,
+)
 from ops.deployment.install.findings import Level
 from ops.servers.postgres import SYSTEM_STATE
 
@@ -82,11 +89,12 @@ def disks(values: Settings) -> Verdicts:
     """Report each disk of this machine on which the platform keeps files."""
     folders = [environment_file().parent] if environment_file().is_file() else []
     if profile := own_profile():
-        folders += [profile.servers, *(node.server.data for node in profile.databases)]
+        folders += [profile.servers, *_database_folders(profile.servers, "*")]
         if profile.destination.url.startswith("/"):
             folders.append(Path(profile.destination.url))
+    folders += [SYSTEM_STATE, *_database_folders(SYSTEM_STATE, "*/pgdata")]  # a cluster's host
     by_device: dict[int, Path] = {}
-    for folder in (*folders, SYSTEM_STATE, values.archive_directory):
+    for folder in (*folders, values.archive_directory):
         if os.path.isdir(folder):  # noqa: PTH112 - Path.is_dir raises if a parent is closed to us
             by_device.setdefault(folder.stat().st_dev, folder)
     for folder in by_device.values():
@@ -99,6 +107,19 @@ def disks(values: Settings) -> Verdicts:
         else:
             level: Level = "problem" if share >= _DISK_PROBLEM else "warning"
             yield level, f"{text}: make room (docs/how-to/disk-nearly-full.md)"
+
+
+def _database_folders(root: Path, pattern: str) -> list[Path]:
+    """Return where the data folders that match `pattern` keep tables, WAL and tablespaces.
+
+    This follows links and asks no server, because a full disk may have stopped it.
+    """
+    return [
+        (root / name).resolve()
+        for part in ("base", "pg_wal", "pg_tblspc/*")
+        # Path.glob can raise an error if a folder is closed to us.
+        for name in sorted(glob.glob(f"{pattern}/{part}", root_dir=root))  # noqa: PTH207
+    ]
 
 
 def _advice_on(copy: beside.Copy) -> str:
@@ -142,6 +163,7 @@ def backups(values: Settings) -> Verdicts:
                 "the backups are on this machine, and would be lost with it: run `saferoute stack "
                 "up --backup-to URL`"
             ),
+            FOR_GOING_LIVE,
         )
     elif not health.problems:
         newest = health.facts["newest backup ended"]

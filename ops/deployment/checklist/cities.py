@@ -4,7 +4,7 @@ import shlex
 from datetime import UTC, datetime, timedelta
 
 from common.settings import Settings
-from ops.deployment.checklist.context import Verdicts, connect
+from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect
 from ops.deployment.install.findings import Level
 from ops.loading.demo import city as demo_city
 from ops.loading.streets.outdated import outdated_maps
@@ -28,17 +28,19 @@ def crime_data(_: Settings) -> Verdicts:
     with connect() as connection:
         cities = connection.execute(_CITIES).fetchall()
     if not cities:
-        yield "problem", "there is no city, so there are no routes: run `saferoute import osm`"
+        yield "problem", "there is no city, so there are no routes: run `saferoute import osm FILE`"
     for name, until in cities:
         if name == demo_city.NAME:
             yield (
                 "problem",
-                f"{name} is the made-up demo city: delete it with `saferoute cities remove`",
+                f"{name} is the made-up demo city: run `saferoute cities remove {name}`",
+                FOR_GOING_LIVE,
             )
         elif until is None:
             yield (
                 "warning",
-                f"{name} has no crimes, so risk is unknown: run `saferoute import crime`",
+                f"{name} has no crimes, so risk is unknown: run "
+                f"`saferoute import crime FILE --city {shlex.quote(name)}`",
             )
         else:
             age = datetime.now(UTC).date() - until
@@ -47,7 +49,7 @@ def crime_data(_: Settings) -> Verdicts:
                 yield "ok", text
             else:
                 level: Level = "problem" if age > _CRIMES_TOO_OLD else "warning"
-                yield level, f"{text}: import newer ones"
+                yield level, f"{text}: import newer ones", FOR_GOING_LIVE
 
 
 def maps(_: Settings) -> Verdicts:
@@ -71,6 +73,6 @@ def emergency_numbers(_: Settings) -> Verdicts:
         cities = connection.execute(query).fetchall()
     for (name,) in cities:
         how = f"`saferoute cities set {shlex.quote(name)} --emergency-number NUMBER`"
-        yield "problem", f"{name} has no emergency number: run {how}"
+        yield "problem", f"{name} has no emergency number: run {how}", FOR_GOING_LIVE
     if not cities:
         yield "ok", "every city has an emergency number"

@@ -4,7 +4,7 @@ import difflib
 import os
 
 from common.settings import Settings, environment_file
-from ops.deployment.checklist.context import Verdicts, connect, key_ids, own_profile
+from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, key_ids, own_profile
 from ops.deployment.local import environment
 from ops.people import expiry
 from ops.shared.errors import OperatorError
@@ -22,7 +22,7 @@ _OF_TESTS = ("TEST", "SHARED")
 def secrets(values: Settings) -> Verdicts:
     """Check that the secrets exist, and that no setting for development is on."""
     file = environment_file()
-    faults = {
+    for_development = {
         "SAFEROUTE_JWT_SECRET is set, and whoever has it can act as anybody: remove it": (
             values.jwt_secret is not None
         ),
@@ -35,6 +35,8 @@ def secrets(values: Settings) -> Verdicts:
         "SAFEROUTE_AI_PROVIDER is the stand-in, a fake model for demos: remove the setting": (
             values.ai_provider == "stand-in"
         ),
+    }
+    faults = {
         "SAFEROUTE_SESSION_SECRET is not set, so nobody can sign in: "
         "set it to a long random text": values.session_secret is None,
         f"every user of this machine can read {file}: chmod 600 it": (
@@ -47,7 +49,8 @@ def secrets(values: Settings) -> Verdicts:
         ),
     }
     yield from (("problem", text) for text, applies in faults.items() if applies)
-    if not any(faults.values()):
+    yield from (("problem", text, FOR_GOING_LIVE) for text, on in for_development.items() if on)
+    if not any((faults | for_development).values()):
         yield "ok", "no setting for development is on"
 
 
@@ -95,7 +98,7 @@ def retention(_: Settings) -> Verdicts:
     with connect() as connection:
         positions = expiry.rules(connection)["positions"]
     if positions.waits_for_choice:
-        how = "`saferoute retention set --archive-days N --dry-run`, with 0 for no archives"
+        how = "`saferoute retention set --archive-days N` (0 for no archives; --dry-run previews)"
         yield "problem", f"positions, walks and alerts are kept for ever until you decide: {how}"
     elif positions.kept_for is None:
         yield "warning", "positions are kept for ever: set a retention in partman.part_config"

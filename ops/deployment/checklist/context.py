@@ -13,7 +13,9 @@ from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
 from ops.shared import upkeep
 
-Verdicts = Iterator[tuple[Level, str]]
+Verdicts = Iterator[tuple[Level, str] | tuple[Level, str, bool]]
+"""The fields of each `Finding` after its subject."""
+FOR_GOING_LIVE = True
 TIMEOUT_S = 5
 """The timeout of each network operation and SQL statement of a check."""
 _SESSION = threading.Lock()

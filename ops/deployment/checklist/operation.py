@@ -9,7 +9,7 @@ from common.settings import Settings
 from ops.database.backups import unrepaired
 from ops.database.schema import drift, installed, sources
 from ops.deployment import cluster_state
-from ops.deployment.checklist.context import Verdicts, connect, own_profile
+from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, own_profile
 from ops.deployment.ha import replicas as members
 from ops.deployment.install.findings import Finding, Level
 from ops.deployment.local import service
@@ -68,16 +68,14 @@ def database(values: Settings) -> Verdicts:
         site = connection.execute("select public_url, allows_local_webhooks from core.site")
         ((links, allows_local_webhooks),) = site.fetchall()
         ((pending,),) = connection.execute(_PENDING_RESTART).fetchall()
-    faults = {
-        f"message links begin with {links}, not SAFEROUTE_PUBLIC_URL: run `saferoute migrate`": (
-            values.public_url not in (None, links)
-        ),
-        "core.site.allows_local_webhooks lets webhooks reach this machine: set it to false": (
-            allows_local_webhooks
-        ),
-    }
-    yield from (("problem", text) for text, applies in faults.items() if applies)
-    if not any(faults.values()):
+    has_other_links = values.public_url not in (None, links)
+    if has_other_links:
+        text = f"message links begin with {links}, not SAFEROUTE_PUBLIC_URL"
+        yield "problem", f"{text}: run `saferoute migrate`"
+    if allows_local_webhooks:
+        text = "core.site.allows_local_webhooks lets webhooks reach this machine: set it to false"
+        yield "problem", text, FOR_GOING_LIVE
+    elif not has_other_links:
         yield "ok", f"the database accepts writes, and links in messages begin with {links}"
     if pending:
         yield "warning", f"PostgreSQL must restart to apply {pending}: see docs/how-to/upgrade.md"
@@ -246,22 +244,27 @@ def availability(_: Settings) -> Verdicts:
     if service.is_meant() and service.is_enabled():
         yield "ok", f"{service.UNIT} starts with the machine"
     elif supervisor.is_in_foreground and not service.is_meant():
-        yield "warning", "make sure that `saferoute run all` starts again after a reboot"
+        yield (
+            "warning",
+            "make sure that `saferoute run all` starts again after a reboot",
+            FOR_GOING_LIVE,
+        )
     else:
         yield (
             "problem",
             (
-                "nothing starts the platform after a reboot: use `saferoute stack up --public` on "
-                "a machine with systemd"
+                "nothing starts the platform after a reboot: use `saferoute stack up --public URL` "
+                "on a machine with systemd"
             ),
+            FOR_GOING_LIVE,
         )
     if not profile.replicas:
         text = (
             "there is no standby database, so an SOS fails while PostgreSQL restarts or is restored"
         )
-        yield "warning", f"{text}: run `saferoute replicas add`"
+        yield "warning", f"{text}: run `saferoute replicas add`", FOR_GOING_LIVE
     text = (
         "everything runs on one machine: if it fails, no walk is watched, and the last minutes of "
         "data may be lost"
     )
-    yield "warning", f"{text}. To survive that, run a cluster (deploy/README.md)"
+    yield "warning", f"{text}. To survive that, run a cluster (deploy/README.md)", FOR_GOING_LIVE

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from common.providers.providers_file import ProvidersFile, ProvidersFileError, providers_file
 from common.settings import Settings
 from ops.deployment.checklist import probes
-from ops.deployment.checklist.context import Verdicts
+from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts
 
 _MANUAL = "docs/how-to/message-providers.md"
 
@@ -40,7 +40,7 @@ class Provider:
         missing = [f"SAFEROUTE_{name.upper()}" for name in self.needs if not getattr(values, name)]
         if self.is_off(values):
             if self.if_off:
-                yield "warning", f"switched off, so {self.if_off} ({_MANUAL})"
+                yield "warning", f"switched off, so {self.if_off} ({_MANUAL})", FOR_GOING_LIVE
         elif missing:
             yield "problem", f"the provider is only half configured: set {', '.join(missing)}"
         else:
@@ -97,4 +97,4 @@ def channels(values: Settings) -> Verdicts:
     """Check that a channel is on by which codes and invitations can reach a person."""
     if _SMS.is_off(values) and _MAIL.is_off(values):
         text = "SMS and e-mail are both off, so nobody gets a code or an invitation"
-        yield "problem", f"{text}: set up at least one ({_MANUAL})"
+        yield "problem", f"{text}: set up at least one ({_MANUAL})", FOR_GOING_LIVE

@@ -70,8 +70,7 @@ def run(
         try:
             found[name] = list(every[name](values))
         except Exception as error:  # One broken check must not hide what the others find.
-            reason = str(error).partition("\n")[0] or type(error).__name__
-            found[name] = [Finding(name, "problem", f"cannot be checked: {reason}")]
+            found[name] = [Finding(name, "problem", f"cannot be checked: {_reason(error)}")]
 
     # Use daemon threads and not an executor, which would wait for a hung check at exit.
     threads = [threading.Thread(target=attempt, args=[name], daemon=True) for name in every]
@@ -83,8 +82,16 @@ def run(
     return [finding for name in every for finding in found[name]]
 
 
+def _reason(error: Exception) -> str:
+    reason = str(error).partition("\n")[0] or type(error).__name__
+    # The error quotes the last server that was tried, which is a healthy standby.
+    if reason.endswith(("session is read-only", "server is in hot standby mode")):
+        return "the primary database is down or read-only. Look at its disks and its log"
+    return reason
+
+
 def _of_subjects(examiners: Mapping[str, Callable[[Settings], Verdicts]]) -> dict[str, Check]:
     def labelled(subject: str, values: Settings) -> list[Finding]:
-        return [Finding(subject, level, text) for level, text in examiners[subject](values)]
+        return [Finding(subject, *verdict) for verdict in examiners[subject](values)]
 
     return {subject: partial(labelled, subject) for subject in examiners}

@@ -27,8 +27,9 @@ def public_address(values: Settings) -> Iterator[Finding]:
         with connect() as connection:
             ((url,),) = connection.execute("select public_url from core.site").fetchall()
     if not is_reached_by_others(url):
-        how = "SAFEROUTE_PUBLIC_URL" if own_profile() is None else "`stack up --public`"
-        yield _problem(f"{url} is reachable from this machine only: set your domain with {how}")
+        how = "`saferoute stack up --public URL`" if own_profile() else "SAFEROUTE_PUBLIC_URL"
+        text = f"{url} is reachable from this machine only: set your domain with {how}"
+        yield Finding("public address", "problem", text, is_for_going_live=True)
     elif not url.startswith("https://"):
         yield _problem(
             f"{url} has no HTTPS, so positions travel unencrypted: use an https:// address"

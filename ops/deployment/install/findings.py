@@ -13,3 +13,5 @@ class Finding:
     subject: str
     level: Level
     text: str
+    is_for_going_live: bool = False
+    """Whether this is only a step that is still to be taken, which a trial does not need."""

@@ -141,6 +141,21 @@ def is_leftover(profile: Profile, name: str) -> bool:
     return is_a_name and name not in known and (profile.servers / name / "PG_VERSION").exists()
 
 
+def is_orphaned_slot(profile: Profile, name: str) -> bool:
+    """Return whether the primary keeps WAL in an unused slot that none of our servers owns."""
+    if name in _names(profile.databases):
+        return False
+    query = "select from ops.replication_health where slot = %s and link = 'absent'"
+    with psycopg.connect(settings().admin_conninfo) as connection:
+        return bool(connection.execute(query, [name]).rowcount)
+
+
+def drop_slot(profile: Profile, name: str) -> None:
+    """Drop a replication slot of the primary. PostgreSQL refuses if it is in use again."""
+    with psycopg.connect(_admin(profile.primary)) as connection:
+        connection.execute("select pg_drop_replication_slot(%s)", [name])
+
+
 def clear(profile: Profile, name: str) -> None:
     """Delete a stopped replica's replication slot, data folder and log."""
     gone = Node(name, Server(profile.servers / name, 0), {}, "")

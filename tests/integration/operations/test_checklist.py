@@ -11,7 +11,7 @@ import pytest
 
 from common.settings import Settings
 from common.system.paths import REPOSITORY
-from ops.deployment.checklist import configuration, runner
+from ops.deployment.checklist import capacity, configuration, runner
 from ops.deployment.install.findings import Finding
 from tests.fixtures.stand_ins import StandIns
 from tests.support.command import owners_environment, saferoute_here
@@ -67,6 +67,21 @@ def test_a_hung_or_broken_check_is_a_problem_and_hides_no_other() -> None:
         Finding("broken", "problem", "cannot be checked: division by zero"),
         fine,
     ]
+
+
+@pytest.mark.parametrize("link", ["pg_wal", "pg_tblspc/16384"])
+def test_the_disks_of_wal_and_tablespaces_are_checked(link, tmp_path, monkeypatch) -> None:
+    (tmp_path / "a/pgdata/pg_tblspc").mkdir(parents=True)
+    (tmp_path / "a/pgdata" / link).symlink_to("/dev")  # It is a file system of its own everywhere.
+    monkeypatch.setattr(capacity, "SYSTEM_STATE", tmp_path)
+    assert any("the disk of /dev is" in text for _, text in capacity.disks(Settings()))
+
+
+def test_a_missing_primary_is_named_once(own_db: psycopg.Connection) -> None:
+    environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
+    own_db.execute(f'alter database "{own_db.info.dbname}" set default_transaction_read_only = on')
+    own_db.commit()
+    assert saferoute_here("check", **environment).stdout.count("the primary database is down") == 1
 
 
 def test_failures_for_three_recipients_in_a_row_are_a_problem(own_db: psycopg.Connection) -> None:

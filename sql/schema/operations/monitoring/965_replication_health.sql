@@ -40,11 +40,17 @@ problems as (
         array_agg(p.sentence order by p.severity desc, p.sentence asc) as sentences
     from links as l
     cross join
+        format(
+            'If it is gone for good, run `saferoute replicas remove %s`, '
+            || 'or on your own database `select pg_drop_replication_slot(%L)`.', l.name, l.slot
+        ) as g (removal)
+    cross join
         lateral (
             values
             (
                 2, l.wal_status = 'lost',
-                'The WAL it lacks is gone from this server: it has to be copied anew (saferoute replicas add).'
+                'The WAL it lacks is gone from this server, so it has to be copied anew: run `saferoute stack up`, '
+                || format('or in a cluster `saferoute replicas add %s`. ', l.name) || g.removal
             ),
             (
                 2, l.wal_status = 'unreserved',
@@ -52,7 +58,8 @@ problems as (
             ),
             (
                 case when l.is_lag_tolerant then 1 else 2 end, l.link = 'absent' and l.wal_status is distinct from 'lost',
-                'It does not stream: it is down, cut off, or may not sign in (its log says). If it is gone for good, remove it (saferoute replicas remove, or pg_drop_replication_slot for a slot of your own): this server keeps WAL for it.'
+                'It does not stream: it is down, cut off, or may not sign in (its log says). '
+                || 'This server keeps WAL for it. ' || g.removal
             ),
             (
                 1, l.link in ('startup', 'catchup'),

@@ -24,7 +24,7 @@ NO_MAIL = dict.fromkeys(("smtp_url", "mail_from"))
 
 def verdict(subject: str, values: Settings) -> str:
     (provider,) = (each for each in providers.PROVIDERS if each.subject == subject)
-    ((level, text),) = provider.examine(values)
+    ((level, text, *_),) = provider.examine(values)
     return f"{level}: {text}"
 
 
@@ -49,7 +49,7 @@ def test_one_channel_is_enough_but_none_is_a_problem(stand_ins: StandIns) -> Non
     only_mail = settings_of(stand_ins, **NO_TWILIO)
     assert verdict("SMS", only_mail).startswith("warning: switched off")
     assert list(providers.channels(only_mail)) == []
-    ((level, _),) = providers.channels(settings_of(stand_ins, **NO_TWILIO, **NO_MAIL))
+    ((level, *_),) = providers.channels(settings_of(stand_ins, **NO_TWILIO, **NO_MAIL))
     assert level == "problem"
 
 
