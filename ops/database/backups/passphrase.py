@@ -13,6 +13,7 @@ from ops.servers import private
 from ops.shared.errors import OperatorError
 
 PAGE = "docs/how-to/change-secrets.md"
+_EXIT_INVALID_COMMAND = 48
 _INDEXES = (f"archive/{STANZA}/archive.info", f"backup/{STANZA}/backup.info")
 
 
@@ -51,6 +52,7 @@ def change(repository: Repository, new: str) -> None:
     configuration and the indexes after it, so archiving goes on even if this is interrupted.
     """
     refuse_malformed(new)
+    _require_repo_put(repository)
     old, config = repository.passphrase, repository.config
     with repository.lock():
         texts = {name: _read(repository, name, old, new) for name in _INDEXES}
@@ -71,6 +73,19 @@ def change(repository: Repository, new: str) -> None:
         text = config.read_text().replace(f"cipher-pass={old}", f"cipher-pass={new}")
         private.write(config, text, config.owner())
         write(new, "")
+
+
+def _require_repo_put(repository: Repository) -> None:
+    """Refuse a pgBackRest without `repo-put`. No documented command can rewrite an index."""
+    try:
+        repository.run("help", "repo-put")
+    except BackupError as error:
+        if error.code == _EXIT_INVALID_COMMAND:
+            raise OperatorError(
+                "This version of pgBackRest cannot change the passphrase of existing backups, so "
+                f"nothing was changed. Put back the passphrase in {repository.config}, or begin an "
+                f"empty repository with the new one ({PAGE})."
+            ) from error
 
 
 def _is_empty(repository: Repository) -> bool:
