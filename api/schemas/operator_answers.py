@@ -58,6 +58,7 @@ COMPONENTS: dict[str, Schema] = {
             failures=WHOLE,
             problem=nullable(TEXT),
         ),
+        backups=record(state=TEXT, says=TEXT),
         concerns=list_of(
             record(concern=TEXT, title=TEXT, state=_LIGHT, says=list_of(TEXT), manual=_PAGE)
         ),

@@ -11,8 +11,8 @@ export const ALL_CLEARS = ["cancel_sos", "resolve_alert", "end_all_alerts"];
 export const EMERGENCY_CALLS = ["raise_sos", "record_alert_points"];
 
 export interface CallOptions {
-  /** Replaces the key that the client makes for each call, so that you can repeat the call yourself. */
-  idempotencyKey?: string | undefined;
+  /** Replaces the key that the client makes for each call, so that you can repeat the call yourself. Null sends none. */
+  idempotencyKey?: string | null | undefined;
   signal?: AbortSignal | undefined;
   /** How often a passing failure is retried. The default is 2. */
   retries?: number;
@@ -53,7 +53,7 @@ export class Calls {
       };
       return token === undefined ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name), caller) : send(token);
     };
-    const key = idempotencyKey ?? keyFor(name, given);
+    const key = idempotencyKey === null ? undefined : (idempotencyKey ?? keyFor(name, given));
     try {
       return await retrying(() => attempt(key), retries, signal);
     } catch (error) {

@@ -10,8 +10,8 @@ export const api = new SafeRoute("", { storage });
  * Call an API function once. The pages show a failure at once, and then poll or let her try again.
  * @param {string} name
  * @param {any} given The function's arguments.
- * @param {{signal?: AbortSignal, bearer?: string | null}} options `bearer` replaces the person's token; null sends no token.
+ * @param {{signal?: AbortSignal, bearer?: string | null, idempotencyKey?: null}} options `bearer` replaces the person's token; null sends no token.
  * @returns {Promise<any>}
  */
-export const rpc = (name, given = {}, { signal, bearer } = {}) =>
-  api.call(/** @type {import("./client.js").Name} */ (name), given, { signal, token: bearer, retries: 0 });
+export const rpc = (name, given = {}, { signal, bearer, idempotencyKey } = {}) =>
+  api.call(/** @type {import("./client.js").Name} */ (name), given, { signal, token: bearer, idempotencyKey, retries: 0 });

@@ -881,7 +881,7 @@ var Calls = class {
       };
       return token === void 0 ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name), caller) : send(token);
     };
-    const key = idempotencyKey ?? keyFor(name, given);
+    const key = idempotencyKey === null ? void 0 : idempotencyKey ?? keyFor(name, given);
     try {
       return await retrying(() => attempt(key), retries, signal);
     } catch (error) {

@@ -9,7 +9,7 @@ import { postgresPicture, redisConcern, redisPicture } from "./servers.js";
 import { ago, clock, number } from "./words.js";
 
 const LOOK_MS = 5000;
-const STATES = { red: "Act now", yellow: "Look at it", green: "Fine" };
+const STATES = { red: "Act now", yellow: "Look at it", green: "Fine", unknown: "Unknown" };
 const ALERT_STATES = { countdown: "Counting down", active: "Unanswered", acknowledged: "A contact is helping" };
 const shown = new Map();
 
@@ -23,7 +23,8 @@ function draw(id, data, ...children) {
 }
 
 const toManual = (page, label = "What to do") => make("a", { href: manual(page) }, label);
-const withCommands = (text) => text.split(/(?<=Run )(saferoute [a-z ]+)/).map((part, i) => (i % 2 ? make("code", {}, part) : part));
+const withCommands = (text) =>
+  text.split(/(`[^`]+`|(?<=Run )saferoute [a-z ]+)/).map((part, i) => (i % 2 ? make("code", {}, part.replaceAll("`", "")) : part));
 const since = (seconds) => (seconds < 120 ? `${number(seconds)} s` : `${number(seconds / 60)} min`);
 const money = (amount, currency = "") => `${amount?.toFixed(2) ?? "–"} ${currency}`.trim();
 
@@ -57,8 +58,11 @@ const problemCard = ({ concern, title, state, says, manual: page }) =>
     says.map((text) => make("p", {}, withCommands(text))),
     make("span", {}, toManual(page), concern === "incidents" ? [" · ", make("a", { href: "/report#moderate" }, "Moderate")] : []));
 
-const healthyLine = ({ concern, title, manual: page }) =>
-  make("li", { id: `concern-${concern}` }, toManual(page, title), selfTestLine(concern), make("strong", {}, STATES.green));
+const healthyLine = ({ concern, title, state, says, manual: page }) =>
+  make("li", { id: `concern-${concern}` }, toManual(page, title), selfTestLine(concern),
+    says.map((text) => make("p", { class: "soft small" }, text)), make("strong", { class: state }, STATES[state]));
+
+const backupConcern = ({ state, says }) => ({ concern: "backups", title: "Backups", state, says: [says], manual: "how-to/back-up-and-restore" });
 
 function showAlerts(alerts) {
   const rows = alerts.map((alert) => [ALERT_STATES[alert.state], alert.cause, ago(alert.raised_at), alert.alert_id]);
@@ -77,12 +81,13 @@ async function concerns(askedCities) {
   const tiles = activityTiles(found.activity, cities);
   draw("activity", tiles.map((tile) => tile.textContent), tiles);
   say(byId("checked"), `Checked at ${clock(found.checked_at)}`);
-  const checks = [...unansweredAlerts(found.activity), ...found.concerns, ...(redis ? [redisConcern(redis)] : [])];
+  const checks = [...unansweredAlerts(found.activity), ...found.concerns, backupConcern(found.backups), ...(redis ? [redisConcern(redis)] : [])];
   const inState = (wanted) => checks.filter(({ state }) => state === wanted);
   const problems = [...inState("red"), ...inState("yellow")];
   say(byId("verdict"), problems.length ? `${problems.length} ${problems.length > 1 ? "checks need" : "check needs"} attention` : "All checks pass");
   draw("problems", problems, problems.map(problemCard));
-  draw("concerns", inState("green"), inState("green").map(healthyLine));
+  const others = [...inState("green"), ...inState("unknown")];
+  draw("concerns", others, others.map(healthyLine));
   draw("postgres", found.primary, postgresPicture(found.primary));
   draw("redis", redis, redis ? redisPicture(redis) : make("h3", {}, "The state of Redis is unknown."));
   showSelfTest(found.self_test);

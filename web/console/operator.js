@@ -10,11 +10,12 @@ export const leave = () => sessionStorage.removeItem(KEY);
 
 // Sign in by storing the token. If the server does not accept it as an operator's token, throw a SafeRouteError and store nothing.
 export async function enter(token) {
-  await rpc("operator_concerns", {}, { bearer: token });
+  await asOperator("operator_concerns", {}, token);
   sessionStorage.setItem(KEY, token);
 }
 
-export const asOperator = (name, given = {}) => rpc(name, given, { bearer: sessionStorage.getItem(KEY) });
+// An operator's token has no id, so the server would refuse an idempotency key.
+export const asOperator = (name, given = {}, bearer = sessionStorage.getItem(KEY)) => rpc(name, given, { bearer, idempotencyKey: null });
 
 /** Resolve to the nodes of Redis, or to null, so that a failure of this request hides no other check. */
 export const redisNodes = () =>

@@ -3,12 +3,14 @@
 import re
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
 
+import psycopg
 import typer
 
+from common.settings import settings
 from ops.database.backups import health as backup_health
 from ops.database.backups import passphrase, pgbackrest, timelines
 from ops.database.backups.health import megabytes
@@ -158,9 +160,18 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
             room = f"{repository.location} has {megabytes(free)} free"
             raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
     made = repository.backups()[-1]
+    _record(made)
     # Its end is rounded up to a whole second. Wait for that, so that every later moment is covered.
     time.sleep(min(1, max(0, made.ended.timestamp() - time.time())))
     return made
+
+
+def _record(made: Backup) -> None:
+    """Note the backup for /operate. The backup before an upgrade may find no table for that."""
+    with suppress(psycopg.Error), psycopg.connect(settings().admin_conninfo) as connection:
+        # A lost standby must not make the backup hang.
+        connection.execute("set local synchronous_commit = local; set local lock_timeout = '5s'")
+        connection.execute("update core.last_backup set ended_at = %s", [made.ended])
 
 
 def _require_room(repository: Repository, known: list[Backup]) -> None:

@@ -13,12 +13,13 @@ begin
         'open_alerts', ops.urgent_alerts(),
         'primary', ops.server_map(),
         'self_test', (select to_json(t) from ops.self_test as t),
+        'backups', (select json_build_object('state', b.state, 'says', b.says) from ops.backups as b),
         'concerns', (select json_agg(to_json(c)) from ops.concerns() as c)
     );
 end
 $$;
 
 comment on function api.operator_concerns() is
-'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts, and `open_alerts` lists the 20 most urgent. `primary` has the standbys and their lag. `self_test` is the result of the platform''s test of its own alarm.';
+'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts, and `open_alerts` lists the 20 most urgent. `primary` has the standbys and their lag. `self_test` is the result of the platform''s test of its own alarm. `backups` has their `state`, which may also be `unknown`, and its reason.';
 alter function api.operator_concerns() owner to saferoute_api;
 grant execute on function api.operator_concerns() to web_operator;

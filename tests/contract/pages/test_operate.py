@@ -10,6 +10,7 @@ from tests.support.accessibility import assert_accessible
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town, open_desk
+from tests.support.serving import bearer
 
 
 async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
@@ -55,6 +56,26 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     await checks.get_by_role("link").first.click()
     await expect(page).to_have_url(re.compile("/manual/"))
     await expect(page.get_by_role("heading", level=1)).to_be_visible()
+
+
+async def test_the_page_polls_without_errors_and_shows_backups_and_commands(
+    town: Town, page: Page
+) -> None:
+    refused = []
+    page.on("response", lambda answer: answer.status < 400 or refused.append(answer.url))
+    town.one("select pg_create_physical_replication_slot('forgotten', true)")
+    try:
+        # Like the token of `saferoute token`, this one names no person.
+        token = bearer("web_operator", sub=None)["Authorization"].removeprefix("Bearer ")
+        await page.goto(f"{town.api.url}/operate#token={token}")
+        card = page.locator("#concern-replicas")
+        await expect(card).to_contain_text("forgotten")
+        assert refused == []
+        await expect(card.locator("code").first).to_have_text("saferoute replicas remove forgotten")
+        await expect(card).not_to_contain_text("`")
+        await expect(page.locator("#concern-backups")).to_contain_text("Unknown")
+    finally:
+        town.one("select pg_drop_replication_slot('forgotten')")
 
 
 @pytest.mark.servers

@@ -372,6 +372,30 @@ def test_an_interrupted_change_of_the_passphrase_loses_nothing(archived, monkeyp
     passphrase.change(repository, old)
 
 
+def test_a_pgbackrest_without_repo_put_is_refused_with_advice(archived, monkeypatch) -> None:
+    repository, run = archived.repository, Repository.run
+    before = repository.config.read_text()
+
+    def without_it(self, *words, **options):
+        return run(self, *(word.replace("repo-put", "removed") for word in words), **options)
+
+    monkeypatch.setattr(Repository, "run", without_it)
+    with pytest.raises(OperatorError, match=r"nothing was changed.*empty repository"):
+        passphrase.change(repository, "another")
+    assert repository.config.read_text() == before
+    assert passphrase.fits(repository, repository.passphrase)
+
+
+def test_the_database_knows_the_age_of_its_newest_backup(archived: Archived) -> None:
+    made = backup.make(archived.repository)
+    with psycopg.connect(archived.conninfo) as db, db.transaction(force_rollback=True):
+        query = "select state, ended_at from ops.backups"
+        assert db.execute(query).fetchall() == [("green", made.ended)]
+        for ended_at, state in (("now() - interval '49 hours'", "red"), ("null", "yellow")):
+            db.execute(f"update core.last_backup set ended_at = {ended_at}")
+            assert db.execute(query).fetchone()[0] == state
+
+
 def test_the_passphrase_does_not_change_during_a_backup(archived: Archived) -> None:
     with archived.repository.lock(), pytest.raises(OperatorError, match="is running"):
         passphrase.change(archived.repository, "another")
