@@ -15,7 +15,12 @@ select is(pg_temp.upload(), '1', 'an upload is stored in a quiet hour');
 select count(core.start_journey(gen_random_uuid(), gen_random_uuid(), -8.6, 41.15, null, null, null))
 from generate_series(1, 200);
 insert into core.live_positions (journey_id, user_id, recorded_at, geom)
-select j.journey_id, j.user_id, now(), j.origin from core.journeys as j
+select
+    j.journey_id,
+    j.user_id,
+    now(),
+    j.origin
+from core.journeys as j
 on conflict do nothing;
 select cmp_ok(
     tests.rows_read('none', 'select pg_temp.upload()'), '<', 20::numeric, 'an upload does not read the crowd''s rows'
