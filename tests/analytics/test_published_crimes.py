@@ -129,14 +129,15 @@ def test_the_view_equals_crimes_near_after_every_change(shared_db, additions, ch
 
 
 def test_order_ids_and_plans_do_not_depend_on_secrets(shared_db) -> None:
-    def seen(*crimes: tuple[Any, ...]) -> tuple[list, list]:
+    def seen(*crimes: tuple[Any, ...]) -> tuple[list, ...]:
         with shared_db.transaction(force_rollback=True):
             shared_db.execute(RULE, ["*", "robbery", "area"])
             shared_db.execute(RULE, ["*", "homicide", "hidden"])
             for each in sorted([*crimes, *thefts], key=lambda each: each[2]):
                 shared_db.execute(ADD, each)
             rows = shared_db.execute("table analytics.crimes").fetchall()
-            return rows, scans(shared_db, "where st_x(geom) > -77")
+            stored = shared_db.execute("select category from core.published_crimes order by ctid")
+            return rows, stored.fetchall(), scans(shared_db, "where st_x(geom) > -77")
 
     thefts = [crime("theft", hours) for hours in (50, 300, 723)]
     one = seen(crime("robbery", 20), crime("robbery", 722, -76.99))

@@ -169,6 +169,8 @@ def _finish(connection: psycopg.Connection, corrected: list[dict[str, Any]], dry
     note = " (dry run: nothing was changed)" if dry_run else ""
     typer.echo(f"{crimes:,} loaded crimes corrected{note}")
     if crimes and not dry_run:
+        # The new category may have a stricter rule, so leave no trace of the exact positions.
+        connection.execute("select core.publish_crimes(p_is_anew => true)")
         risk.refresh(connection)
 
 
