@@ -38,12 +38,11 @@ def proof(conninfo: str, city: str) -> str | None:
 
 
 def refresh_risk() -> None:
-    """Bring the risk scores of streets, and the crimes that analysts see, up to date.
+    """Bring the risk scores of streets up to date.
 
     Run this after you have edited the crime data by hand. The commands that change crime data
-    update both themselves.
+    update the scores themselves.
     """
     with upkeep.connect() as connection:
         priority.give_way(connection)
-        connection.execute("select core.publish_crimes()")
         refresh(connection)

@@ -12,6 +12,7 @@ import psycopg
 import pytest
 
 from ops.database import risk
+from ops.database.analysts import counts
 from ops.database.partitions import maintenance, restore, retention
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError
@@ -111,6 +112,16 @@ def test_the_analysts_copy_loses_a_retired_month_and_regains_a_restored_one(
     assert db.execute("select count(*) from analytics.crimes").fetchone() == (0,)
     assert maintenance.maintain_set(owner, crimes).problem is None
     assert db.execute(query).fetchone() == (20, 20), "the restored month is kept for a week"
+
+
+def test_the_nightly_refresh_finds_a_change_to_a_single_partition(
+    db: psycopg.Connection, city: int, tmp_path: Path
+) -> None:
+    [(may,)] = db.execute("select core.period_name(%s, '2016-05-01')", [CRIMES])
+    db.execute(f"delete from core.{may} where source_id = '5-1'")
+    with upkeep_of(db, tmp_path / "archive"):
+        counts.refresh_analytics()
+    assert db.execute("select count(*) from analytics.crimes").fetchone() == (59,)
 
 
 def test_a_month_that_is_detached_by_hand_is_noticed_by_maintenance(
