@@ -72,7 +72,7 @@ def test_a_view_may_be_named_with_its_schema(run, tmp_path):
 def test_a_month_without_data_is_pointed_out(run, tmp_path):
     done = run("export", "crimes", tmp_path / "x.csv", "--month", "2001-01")
     assert (done.returncode, "may mean no data" in done.stderr) == (0, True)
-    assert "months that no crime data cover" in done.stderr
+    assert "The crime data cover only 'Wexbourne' from" in done.stderr
 
 
 def test_a_misspelt_city_is_pointed_out(run, tmp_path):
