@@ -8,17 +8,10 @@ from uuid import UUID
 import psycopg
 
 from common.settings import settings
-from ops.shared import upkeep
+from ops.shared import standbys, upkeep
 
 _TABLES = "select leaf::text, user_column, relation::text from core.user_tables()"
 _COUNT = "select core.count_user_rows(%s::regclass, %s, variadic %s::uuid[])"
-_STREAMING = """
-select application_name, coalesce(replay_lsn::text, ''), coalesce(replay_lsn >= %s::pg_lsn, false)
-from pg_stat_replication
--- Skip backup clients, which never replay WAL. Erased data leave backups when those expire.
-where state <> 'backup' and application_name <> 'pg_receivewal'
-order by application_name, pid
-"""
 _PAUSE = 0.05
 
 Watch = Callable[[], object]
@@ -77,7 +70,7 @@ def replicas(
                 if rows < 0
                 else f"the standby {name} still has {rows} rows"
             )
-    streaming = _streaming(connection, lsn, deadline)
+    streaming = standbys.replayed(connection, lsn, deadline)
     problems += [
         f"replica {name} has only replayed up to {at}"
         for name, at, is_there in streaming
@@ -104,17 +97,3 @@ def _count_on_replica(
             if time.monotonic() > deadline:
                 return -1
             time.sleep(_PAUSE)
-
-
-def _streaming(
-    connection: psycopg.Connection, lsn: str, deadline: float
-) -> list[tuple[str, str, bool]]:
-    """Wait until all streaming standbys have replayed `lsn`, or until the deadline.
-
-    Return each standby's name, the LSN that it has replayed, and whether it has reached `lsn`.
-    """
-    while True:
-        found = connection.execute(_STREAMING, [lsn]).fetchall()
-        if all(is_there for _, _, is_there in found) or time.monotonic() > deadline:
-            return found
-        time.sleep(_PAUSE)

@@ -16,13 +16,7 @@ begin
         from core.partition_archives as a inner join pg_catalog.pg_class as c on c.oid = a.restored_as
         where a.parent = v_archive.parent and a.lower_bound = v_archive.lower_bound;
     else
-        if v_archive.parent = 'core.crime_data'::regclass then
-            -- Block crime imports during the restore. Otherwise an import could correct a crime after we have checked
-            -- that its archived version is still current, and we would restore the outdated version.
-            perform pg_advisory_xact_lock(hashtext('saferoute import'));
-            superseded := core.remove_superseded_crimes(p_table);
-            perform core.protect_trafficking(p_table);
-        end if;
+        superseded := core.catch_up_period(v_archive.parent, p_table);
         execute format('lock table %s in share update exclusive mode', v_archive.parent);
         select p.period into stands_as from core.periods(v_archive.parent) as p where p.lower_bound = v_archive.lower_bound;
     end if;

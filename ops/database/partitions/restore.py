@@ -117,11 +117,27 @@ def restore_period(
 
 def reattach_held(connection: psycopg.Connection, entry: PartitionSet) -> None:
     """Attach the restored periods that pg_partman, run by hand, has detached too early."""
-    query = "select core.attach_period(%s::regclass, %s, %s::regclass)"
     for lower, table in connection.execute(_DETACHED_EARLY, [entry.parent]).fetchall():
         detaching.free(connection, table)
-        attach = partial(connection.execute, query, [entry.parent, lower, table])
+        attach = partial(_reattach, connection, entry, lower, table)
         upkeep.patiently(connection, f"{table} could not be attached again", attach)
+
+
+def _reattach(
+    connection: psycopg.Connection, entry: PartitionSet, lower: datetime, table: str
+) -> int:
+    """Attach a detached period, and return how many of its crimes were superseded meanwhile."""
+    with connection.transaction():
+        # The analysts' copy must lose the period first, or it would keep the old rows.
+        connection.execute("select core.publish_crimes(p_times => '{}')")
+        [(superseded,)] = connection.execute(
+            "select core.catch_up_period(%s::regclass, %s::regclass)", [entry.parent, table]
+        )
+        connection.execute(
+            "select core.attach_period(%s::regclass, %s, %s::regclass)",
+            [entry.parent, lower, table],
+        )
+    return int(superseded)
 
 
 def _is_restored(kept: Archive, state: str, *, beside: bool) -> bool:
@@ -255,21 +271,18 @@ def _attach(
         )
     until = datetime.now(UTC) + keep
 
-    def attempt() -> None:
+    def attempt() -> int:
         with connection.transaction():
-            connection.execute(
-                "select core.attach_period(%s::regclass, %s, %s::regclass)",
-                [entry.parent, standing.lower_bound, table],
-            )
             connection.execute(
                 "update core.partition_archives set restored_at = now(), keep_until = %s"
                 " where archive_id = %s",
                 [until, kept.archive_id],
             )
+            return _reattach(connection, entry, standing.lower_bound, table)
 
-    upkeep.patiently(connection, f"{table} could not be attached", attempt)
+    superseded = upkeep.patiently(connection, f"{table} could not be attached", attempt)
     risk.refresh(connection)
-    return Restored(entry.name, label, table, kept.row_count, 0, 0, 0, until)
+    return Restored(entry.name, label, table, kept.row_count - superseded, 0, 0, superseded, until)
 
 
 def _would_restore(entry: PartitionSet, kept: Archive) -> Restored:

@@ -12,7 +12,7 @@ from psycopg.rows import dict_row
 
 from ops.database import risk
 from ops.loading.crimes import suggestions
-from ops.shared import console, upkeep
+from ops.shared import console, standbys, upkeep
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(
@@ -172,6 +172,7 @@ def _finish(connection: psycopg.Connection, corrected: list[dict[str, Any]], dry
         # The new category may have a stricter rule, so leave no trace of the exact positions.
         connection.execute("select core.publish_crimes(p_is_anew => true)")
         risk.refresh(connection)
+        standbys.await_crimes(connection)
 
 
 def _categories(connection: psycopg.Connection) -> list[str]:

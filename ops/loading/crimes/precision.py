@@ -6,7 +6,7 @@ from typing import Annotated
 import psycopg
 import typer
 
-from ops.shared import console, upkeep
+from ops.shared import console, standbys, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -76,6 +76,7 @@ def set_rule(
                 f"No crimes of {source} are loaded. The rule applies once they are; "
                 "`saferoute cities sources` lists the names."
             )
+        standbys.await_crimes(connection)
 
 
 @app.command()
@@ -92,6 +93,7 @@ def unset(source: Source = "*", category: Category = "*") -> None:
                 "`saferoute crime-precision list` shows the rules."
             )
         console.show(upkeep.rows(connection, _LIST, []), as_json=False)
+        standbys.await_crimes(connection)
 
 
 def _check_category(connection: psycopg.Connection, category: str) -> None:

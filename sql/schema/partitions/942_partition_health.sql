@@ -271,7 +271,7 @@ problems as (
             (
                 1, f.is_detached_early,
                 format(
-                    'Detached periods stand beside the set (%s, the first is %s). Run saferoute partitions maintain: what is due is retired.',
+                    'Detached periods stand beside the set (%s, the first is %s). Run saferoute partitions maintain: what is due is retired. Attach the others with saferoute partitions restore SET PERIOD.',
                     cardinality(f.detached), to_char(f.detached[1] at time zone 'UTC', f.written)
                 )
             ),

@@ -151,6 +151,26 @@ def test_a_restore_skips_crimes_that_were_corrected_or_withdrawn_after_archiving
     assert bring_back(owner, crimes).superseded == 0
 
 
+@pytest.mark.parametrize("is_held", [False, True])
+def test_a_crime_that_was_withdrawn_while_its_month_was_detached_stays_away(
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet, is_held: bool
+) -> None:
+    if is_held:
+        retire(owner, crimes)
+        bring_back(owner, crimes)
+    db.execute(
+        "update partman.part_config set retention = '1 year' where parent_table = %s", [CRIMES]
+    )
+    db.execute("select partman.run_maintenance(%s)", [CRIMES])
+    db.execute("delete from core.crime_key where source_id = '5-1'")
+    if is_held:
+        assert maintenance.maintain_set(owner, crimes).problem is None
+    else:
+        done = bring_back(owner, crimes)
+        assert (done.rows, done.superseded) == (19, 1)
+    assert db.execute("select count(*) from analytics.crimes").fetchone() == (19,)
+
+
 def test_trafficking_in_an_old_archive_comes_back_protected(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
