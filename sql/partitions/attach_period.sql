@@ -8,7 +8,16 @@ declare
         (select k.upper_bound from core.known_periods as k where k.parent = p_parent and k.period = p_table),
         (select p_lower + ('1 ' || s.unit)::interval from core.partition_sets as s where s.parent = p_parent)
     );
+    v_schema constant regnamespace := (select c.relnamespace from pg_catalog.pg_class as c where c.oid = p_parent);
+    v_moved regclass;
 begin
+    -- A detached period may be in the retention_schema, but pg_partman looks for attached ones beside their parent.
+    for v_moved in
+        select c.oid from pg_catalog.pg_class as c
+        where c.oid = any(p_table || array(select l.leaf from core.leaves(p_table) as l)) and c.relnamespace <> v_schema
+    loop
+        execute format('alter table %s set schema %s', v_moved, v_schema);
+    end loop;
     perform core.rename_period(p_table, core.period_name(p_parent, p_lower));
     execute format(
         'alter table %s attach partition %s for values from (%L) to (%L)', p_parent, p_table, p_lower, v_upper

@@ -25,9 +25,8 @@ KEEP_DAYS = 7
 _SUFFIX = "_restoring"
 _DETACHED_EARLY = """
 select p.lower_bound, p.period::text
-from ops.partition_periods as p inner join ops.part_config() as c using (parent)
-where parent = %s::regclass and p.state = 'detached' and not p.is_due
-    and p.upper_bound < now() - c.retention
+from ops.partition_periods as p inner join core.partition_archives as a on a.file_name = p.archive
+where p.parent = %s::regclass and p.state = 'detached' and a.keep_until > now()
 """
 
 
@@ -116,7 +115,7 @@ def restore_period(
 
 
 def reattach_held(connection: psycopg.Connection, entry: PartitionSet) -> None:
-    """Attach the restored periods that pg_partman, run by hand, has detached too early."""
+    """Attach the restored periods that pg_partman's own maintenance has detached too early."""
     for lower, table in connection.execute(_DETACHED_EARLY, [entry.parent]).fetchall():
         detaching.free(connection, table)
         attach = partial(_reattach, connection, entry, lower, table)

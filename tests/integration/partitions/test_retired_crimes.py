@@ -171,6 +171,22 @@ def test_a_crime_that_was_withdrawn_while_its_month_was_detached_stays_away(
     assert db.execute("select count(*) from analytics.crimes").fetchone() == (19,)
 
 
+def test_a_restored_month_returns_from_the_retention_schema_when_the_retention_is_undone(
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+) -> None:
+    configure = """update partman.part_config set retention = %s, retention_schema = 'attic'
+        where parent_table = 'core.crime_data'"""
+    retire(owner, crimes)
+    bring_back(owner, crimes)
+    db.execute("create schema attic authorization saferoute_owner")
+    db.execute(configure, ["1 year"])
+    db.execute("select partman.run_maintenance()")
+    db.execute(configure, [None])
+    assert maintenance.maintain_set(owner, crimes).problem is None
+    assert fingerprint(db, CRIMES)[0] == fingerprint(db, f"{CRIMES}_p2016_05")[0] == 20
+    db.execute("select partman.run_maintenance()")
+
+
 def test_trafficking_in_an_old_archive_comes_back_protected(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
