@@ -21,6 +21,9 @@ _NOTHING = (None, "", "false", "null", "[]", "{}")
 _LONG_TURNS = """
 create or replace function core.upkeep_turn() returns interval language sql return interval '1 hour'
 """
+# Rolled-back calls leave many dead index entries for the one alert. An index scan meets each of
+# them once, but a bitmap scan every time, and the planner may choose either.
+_FORGET_REHEARSALS = "vacuum (index_cleanup on, truncate off) core.alert_deliveries"
 _REFUSAL = "select coalesce(current_setting('response.status', true), '') >= '400'"
 
 
@@ -63,6 +66,7 @@ class MeteredTown(Town):
             with self.database.transaction(force_rollback=True):
                 self.database.execute(statement)
             self._runs[name] += 1
+        self.database.execute(_FORGET_REHEARSALS)
         with self.meter.transaction(is_kept=is_kept) as cost:
             cursor = self.database.execute(statement)
             cursor.nextset()
