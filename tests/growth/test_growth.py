@@ -14,6 +14,7 @@ from ops.servers import nodes
 from tests.growth import errands, evening, night
 from tests.growth.allowances import EVERYTHING, MAY_GROW, NOT_MEASURED, SCHEDULED, WRITES_NOTHING
 from tests.growth.town import MeteredTown, Veteran
+from tests.life_cycle.walker import password_hash
 from tests.support import aged, demo_city
 from tests.support.command import owners_environment
 from tests.support.plain_redis import PASSWORD, plain_redis
@@ -86,6 +87,7 @@ def towns(
     servers: list[Primary], tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[list[MeteredTown]]:
     """The small town and the large one, after all the work."""
+    password_hash()  # Two threads that fill its cache at once would get different hashes.
     with ExitStack() as stack, ThreadPoolExecutor() as pool:
         port = stack.enter_context(plain_redis(tmp_path_factory.mktemp("redis")))
         redis = {
