@@ -106,7 +106,7 @@ def remove(
         typer.echo(f"{name} was already removed. Its remaining files are now deleted too.")
         return
     if local_replicas.is_orphaned_slot(profile, name):
-        _confirm(f"Drop the slot {name}? A standby that still needs it must be copied anew.", yes)
+        _confirm(f"Drop the slot {name}? A standby that still needs it must be rebuilt.", yes)
         local_replicas.drop_slot(profile, name)
         typer.echo(f"Dropped the replication slot {name}.")
         return

@@ -1,4 +1,4 @@
-"""What protects walkers on a managed server, where the provider owns PostGIS."""
+"""Tests that walkers stay private on a managed server, where the provider owns PostGIS."""
 
 import re
 from contextlib import suppress

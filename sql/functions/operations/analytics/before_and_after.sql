@@ -37,7 +37,8 @@ begin
         select a.is_control, width_bucket(p.occurred_at, v_starts) as nth, p.time_precision
         from (values (false, v_area), (true, v_control)) as a (is_control, geom)
         inner join core.analysts_crimes as p on st_intersects(a.geom, p.geom)
-        where p.occurred_at >= lower(v_period) and p.occurred_at < upper(v_period) and (categories is null or p.category = any(categories))
+        where p.occurred_at >= lower(v_period) and p.occurred_at < upper(v_period)
+            and (categories is null or p.category = any(categories))
     ),
     monthly as (
         select m.nth > months as is_after, count(*) filter (where not k.is_control) as in_area, count(*) filter (where k.is_control) as in_control

@@ -12,7 +12,8 @@ declare
     v_reaches constant geometry[] := array(select core.public_reach(c) from core.cities as c);
     -- A crime in these boxes has been published, however far it was moved. Skipping it saves coarsening it again.
     v_published constant geometry[] := array(
-        select c.walkable_bounds from core.cities as c where not exists (select from core.crime_precision as r where r.level = 'hidden')
+        select c.walkable_bounds from core.cities as c
+        where not exists (select from core.crime_precision as r where r.level = 'hidden')
     );
     v_since timestamptz;
     v_until timestamptz;

@@ -13,11 +13,13 @@ begin
     return query
     select c.city, c.occurred_at, c.time_precision, c.category, c.geom
     from core.analysts_crimes as c
-    where st_intersects(v_area, c.geom) and (since is null or c.local_time >= since) and (until is null or c.local_time < until)
+    where st_intersects(v_area, c.geom)
+        and (since is null or c.local_time >= since) and (until is null or c.local_time < until)
     order by c.occurred_at, st_x(c.geom), st_y(c.geom), c.nth;
 end
 $$;
 
 comment on function analytics.crimes_in(geometry, date, date) is
-'Returns the rows of the view crimes that lie in a polygon, from the day `since` until the day before `until`, on the city''s clocks. It warns if the data do not cover all of them (see coverage).';
+'Returns the rows of the view crimes that lie in a polygon, from the day `since` until the day before `until`, '
+'on the city''s clocks. It warns if the data do not cover all of them (see coverage).';
 grant execute on function analytics.crimes_in(geometry, date, date) to analyst;

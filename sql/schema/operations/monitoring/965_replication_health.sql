@@ -49,7 +49,7 @@ problems as (
             values
             (
                 2, l.wal_status = 'lost',
-                'The WAL it lacks is gone from this server, so it has to be copied anew: run `saferoute stack up`, '
+                'The WAL it lacks is gone from this server, so the standby must be rebuilt: run `saferoute stack up`, '
                 || format('or in a cluster `saferoute replicas add %s`. ', l.name) || g.removal
             ),
             (
