@@ -34,6 +34,7 @@ from pytest_postgresql.executors import NoopExecutor
 
 from ops.loading.crimes import loading as crime_import
 from ops.loading.streets import command as osm
+from ops.loading.tag_rules import Rules, read_rules
 from ops.servers.postgres import Server
 from tests import domains, tiers
 from tests.support import demo_city, leftovers, skips
@@ -292,6 +293,13 @@ def own_db(shared_database: str, primary: Primary) -> Iterator[psycopg.Connectio
     where = primary.conninfo("own")
     with primary.copy("shared", "own"), contextlib.closing(psycopg.connect(where)) as connection:
         yield connection
+
+
+@pytest.fixture(scope="session")
+def rules(primary: Primary, template: NoopExecutor) -> Rules:
+    """What OSM tags mean in a new database."""
+    with primary.copy(template, "rules"), psycopg.connect(primary.conninfo("rules")) as connection:
+        return read_rules(connection)
 
 
 def load_demo(**where: str) -> None:

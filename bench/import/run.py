@@ -29,6 +29,7 @@ from ops.database.schema import sources
 from ops.loading.crimes import loading as crime_import
 from ops.loading.streets.network import cut, read
 from ops.loading.streets.tables import edge_rows
+from ops.loading.tag_rules import read_rules
 
 ROUNDS = 3
 GOAL_SECONDS = 10
@@ -55,9 +56,11 @@ def main() -> None:
 
 def costs() -> list[Result]:
     """Measure the CPU time of a map import."""
-    rows = list(edge_rows(1, cut(read(PORTO))))
     # Autovacuum would run during some rounds and not others, and distort the CPU time.
     with bench_server({"autovacuum": "off"}) as server:
+        with psycopg.connect(server.owner) as connection:
+            rules = read_rules(connection)
+        rows = list(edge_rows(1, cut(read(PORTO, rules), rules)))
         ceilings, imports = [], []
         for _ in range(ROUNDS):
             ceilings.append(cpu_seconds(server, lambda: bare(server, rows)))

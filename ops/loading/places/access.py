@@ -1,26 +1,22 @@
 """Decide from an OSM object's tags whether it is a way into a place, or stands in the way."""
 
 from ops.loading.places.tags import Drawing, Tags
+from ops.loading.tag_rules import Rules
 
-_NOT_WAYS_IN = {"no", "exit", "emergency", "service", "garage", "parking", "cellar", "basement"}
-_NOBODY = {"no", "delivery", "emergency"}
-_PUBLIC = {None, "yes", "permissive", "designated", "destination", "customers"}
-_FENCES = {"wall", "city_wall", "retaining_wall", "fence", "hedge", "ditch"}
-_GATES = {"gate", "entrance", "kissing_gate", "wicket_gate", "swing_gate", "lift_gate", "stile"}
 _HOURS = ("opening_hours", "access:conditional", "foot:conditional", "locked:conditional")
 
 
-def entrance(tags: Tags) -> str | None:
+def entrance(tags: Tags, rules: Rules) -> str | None:
     """Return the rank of a node's usable entrance.
 
     It is main, doubtful (a main one that may be at the back), station, other or private.
     """
     kind, access = tags.get("entrance"), tags.get("foot") or tags.get("access")
-    if access in _NOBODY or tags.get("amenity") == "parking_entrance":
+    if access in rules.closed_entrance or tags.get("amenity") == "parking_entrance":
         return None
     if tags.get("emergency") == "emergency_ward_entrance":
         return "main"
-    if kind in _NOT_WAYS_IN or tags.get("exit") == "emergency":
+    if kind in rules.no_entrance or tags.get("exit") == "emergency":
         return None
     if tags.get("railway") in ("subway_entrance", "train_station_entrance"):
         return "station"
@@ -34,24 +30,29 @@ def entrance(tags: Tags) -> str | None:
         return "other"
     if tags.get("locked") == "yes":
         return None
-    return "other" if access in _PUBLIC and kind != "secondary" else "private"
+    return "other" if _is_public(tags, rules) and kind != "secondary" else "private"
 
 
-def is_open_gate(tags: Tags) -> bool:
+def is_open_gate(tags: Tags, rules: Rules) -> bool:
     """Return whether a node lets everybody through a fence at all hours."""
     return (
-        tags.get("barrier") in _GATES
-        and (tags.get("foot") or tags.get("access")) in _PUBLIC
+        tags.get("barrier") in rules.gap_in_fence
+        and _is_public(tags, rules)
         and tags.get("locked") != "yes"
         and not any(key in tags for key in _HOURS)
     )
 
 
-def barrier(tags: Tags, drawing: Drawing | None) -> str | None:
+def _is_public(tags: Tags, rules: Rules) -> bool:
+    access = tags.get("foot") or tags.get("access")
+    return access is None or access in rules.public_entrance
+
+
+def barrier(tags: Tags, rules: Rules, drawing: Drawing | None) -> str | None:
     """Return the kind of barrier that a line or an outline is on the ground, if it is one."""
     if tags.get("bridge", "no") != "no" or tags.get("location") == "underground":
         return None
-    if tags.get("barrier") in _FENCES:
+    if tags.get("barrier") in rules.fence:
         return "fence"
     if tags.get("natural") == "cliff":
         return "cliff"

@@ -19,6 +19,7 @@ from ops.loading.places.hours import PlaceHours, Schedule
 from ops.loading.places.reader import MapObject, ObjectReader
 from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
+from ops.loading.tag_rules import Rules
 
 READER = 5
 """The version of the code that reads places. Increase it if a change yields different places from
@@ -41,7 +42,12 @@ where c.city_id = %s
 
 
 def replace(
-    connection: psycopg.Connection, city_id: int, path: Path | None, clock: Clock, bars: Progress
+    connection: psycopg.Connection,
+    city_id: int,
+    path: Path | None,
+    rules: Rules,
+    clock: Clock,
+    bars: Progress,
 ) -> None:
     """Replace the city's places with those of the file, or remove them if `path` is None.
 
@@ -63,7 +69,7 @@ def replace(
     connection.execute("create temporary table map_objects of core.map_object on commit drop")
     reading = bars.add_task("Reading places", total=None)
     with connection.cursor() as cursor, cursor.copy("copy map_objects from stdin") as copy:
-        for number, row in enumerate(_rows(path, clock, bounds), start=1):
+        for number, row in enumerate(_rows(path, rules, clock, bounds), start=1):
             copy.write_row(row)
             if number % 1000 == 0:
                 bars.update(reading, completed=number)
@@ -82,7 +88,9 @@ def summary(connection: psycopg.Connection, city_id: int | None) -> dict[str, in
         return cursor.execute(_SUMMARY, [city_id]).fetchone() or {}
 
 
-def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple[Any, ...]]:
+def _rows(
+    path: Path, rules: Rules, clock: Clock, bounds: tuple[float, ...]
+) -> Iterator[tuple[Any, ...]]:
     """Yield rows of the SQL type core.map_object."""
     hours = lru_cache(maxsize=4096)(PlaceHours(clock).schedule)
     coastlines = []
@@ -93,7 +101,7 @@ def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple
             if found.is_area and (level := osm_tags.admin_level(found.tags)):
                 yield _shape_row(found.wkb, True, "boundaries", level, osm_tags.name(found.tags))
             if found.tags.get("type") != "boundary":
-                yield from _object_rows(found, hours)
+                yield from _object_rows(found, rules, hours)
     except (RuntimeError, UnicodeDecodeError) as error:
         raise not_whole(path, error) from None
     lines = [line for line in coastlines if shapely.get_dimensions(line) == 1]
@@ -108,7 +116,9 @@ def _shape_row(
     return wkb, is_area, layer, drawn_as, None, name, *[None] * 5, *Schedule(), None
 
 
-def _object_rows(found: MapObject, hours: Callable[[str], Schedule]) -> Iterator[tuple[Any, ...]]:
+def _object_rows(
+    found: MapObject, rules: Rules, hours: Callable[[str], Schedule]
+) -> Iterator[tuple[Any, ...]]:
     """Yield an object's rows: as an entrance, as a barrier, and for the search and the base map."""
     tags = found.tags
     name = osm_tags.name(tags)
@@ -119,13 +129,13 @@ def _object_rows(found: MapObject, hours: Callable[[str], Schedule]) -> Iterator
     area = osm_tags.area_drawing(tags) if found.is_area else None
     drawing = area or (None if found.is_node else osm_tags.line_drawing(tags))
     if found.is_node:
-        if rank := access.entrance(tags):
+        if rank := access.entrance(tags, rules):
             yield _shape_row(found.wkb, False, "entrances", rank)
-        if access.is_open_gate(tags):
+        if access.is_open_gate(tags, rules):
             yield _shape_row(found.wkb, False, "barriers", "gate")
     elif found.is_area and tags.get("building") == "train_station":
         yield _shape_row(found.wkb, True, "entrances", "hall")
-    elif barrier := access.barrier(tags, drawing):
+    elif barrier := access.barrier(tags, rules, drawing):
         yield _shape_row(found.wkb, False, "barriers", barrier)
     kind = osm_tags.place_kind(tags, is_node=found.is_node)
     house_number = tags.get("addr:housenumber")

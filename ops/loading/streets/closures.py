@@ -1,6 +1,6 @@
 """Compute the hours at which a city's ways and gates are closed to walkers."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from itertools import compress
 from typing import NamedTuple
 
@@ -9,12 +9,11 @@ import numpy as np
 from ops.loading.schedule import Clock
 from ops.loading.streets import walkable
 from ops.loading.streets.features import Way
-from ops.loading.streets.hours import Hours, Ranges, has_dates
+from ops.loading.streets.hours import Hours, Ranges, Test, has_dates
 from ops.loading.streets.network import Streets
 from ops.loading.streets.squares import inside, leads_through
-from ops.loading.streets.walkable import Tags, TimedTags
-
-Rule = Callable[[Tags], bool]
+from ops.loading.streets.walkable import TimedTags
+from ops.loading.tag_rules import Rules, Tags
 
 
 class Closure(NamedTuple):
@@ -29,29 +28,29 @@ class Closure(NamedTuple):
     closed: dict[int, Ranges]
 
 
-def closures(streets: Streets, clock: Clock) -> tuple[list[Closure], int]:
+def closures(streets: Streets, rules: Rules, clock: Clock) -> tuple[list[Closure], int]:
     """Return all closures, and the number of ignored conditions.
 
     A condition in an OSM tag is ignored if it is not a time, as in `no @ (wet)`.
     """
-    hours = Hours(clock)
+    hours = Hours(clock, rules)
     # Cache the computed hours, because many ways have the same tags.
-    found: dict[tuple[TimedTags, Rule], dict[int, Ranges]] = {}
+    found: dict[tuple[TimedTags, Test], dict[int, Ranges]] = {}
     every = []
-    for edge, vertex, tags, rule in (*_gates(streets), *_ways(streets), *_parks(streets)):
-        if (tags, rule) not in found:
-            found[tags, rule] = hours.closed(tags, rule)
-        if found[tags, rule]:
-            every.append(Closure(edge, vertex, found[tags, rule]))
+    for edge, vertex, tags, test in (*_gates(streets), *_ways(streets), *_parks(streets, rules)):
+        if (tags, test) not in found:
+            found[tags, test] = hours.closed(tags, test)
+        if found[tags, test]:
+            every.append(Closure(edge, vertex, found[tags, test]))
     return every, len(hours.left_out)
 
 
-def _gates(streets: Streets) -> Iterator[tuple[None, int, TimedTags, Rule]]:
+def _gates(streets: Streets) -> Iterator[tuple[None, int, TimedTags, Test]]:
     for vertex, tags in streets.gates.items():
         yield None, vertex, tags, walkable.closes
 
 
-def _ways(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
+def _ways(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Test]]:
     has_hours = np.array([way.hours is not None for way in streets.ways])
     for edge in np.flatnonzero(has_hours[streets.way]).tolist():
         way = streets.ways[streets.way[edge]]
@@ -59,15 +58,15 @@ def _ways(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
             yield edge, None, way.hours, _refuses_residents if way.is_private else _refuses
 
 
-def _refuses_residents(tags: Tags) -> bool:
-    return walkable.refusal(tags, is_resident=True) is not None
+def _refuses_residents(tags: Tags, rules: Rules) -> bool:
+    return walkable.refusal(tags, rules, is_resident=True) is not None
 
 
-def _refuses(tags: Tags) -> bool:
-    return walkable.refusal(tags) is not None
+def _refuses(tags: Tags, rules: Rules) -> bool:
+    return walkable.refusal(tags, rules) is not None
 
 
-def _parks(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
+def _parks(streets: Streets, rules: Rules) -> Iterator[tuple[int, None, TimedTags, Test]]:
     """Yield each path in a park or in other grounds, with their opening hours.
 
     A path is in the grounds if its midpoint is. Enclosed grounds also close their service roads,
@@ -75,7 +74,8 @@ def _parks(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
     """
     if not streets.parks:
         return
-    edges = np.flatnonzero(np.array(list(map(_closes_with_grounds, streets.ways)))[streets.way])
+    may_close = np.array([_closes_with_grounds(way, rules) for way in streets.ways])
+    edges = np.flatnonzero(may_close[streets.way])
     middle = (streets.first[edges] + streets.last[edges] - 1) // 2
     places = (streets.lonlat[middle] + streets.lonlat[middle + 1]) / 2
     lon, lat = places.T
@@ -98,9 +98,9 @@ def _parks(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
                 yield edge, None, hours, walkable.forbids
 
 
-def _closes_with_grounds(way: Way) -> bool:
+def _closes_with_grounds(way: Way, rules: Rules) -> bool:
     """Return whether a way is a public path or service road without regular hours of its own."""
-    if way.is_private or not (way.highway in walkable.PATHS or way.highway == "service"):
+    if way.is_private or not (way.highway in rules.path or way.highway == "service"):
         return False
     if way.hours is None or way.hours.get(walkable.ASSUMED):
         return True

@@ -31,6 +31,7 @@ from ops.loading.streets import replacing, tables
 from ops.loading.streets.closures import closures
 from ops.loading.streets.defaults import walking_defaults
 from ops.loading.streets.network import Streets, cut, read
+from ops.loading.tag_rules import Rules, read_rules
 from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
@@ -182,7 +183,7 @@ def load(
         raise OperatorError("a city needs a name")
     if time_zone is not None:
         _check_time_zone(time_zone)
-    digest, written = _digest(path, streets_only), path.stat().st_mtime_ns
+    written = path.stat().st_mtime_ns
     with progress() as bars, importing(conninfo) as connection, connection.transaction():
         # Lock before parsing, so that two maps are never in memory at once.
         waiting = bars.add_task("Waiting for other imports", total=None)
@@ -190,6 +191,8 @@ def load(
         connection.execute("select pg_advisory_xact_lock(hashtext('saferoute import'))")
         bars.remove_task(waiting)
         bars.refresh()
+        rules = read_rules(connection)
+        digest = _digest(path, rules, streets_only)
         name = stored_name(connection, name)
         city = _find(connection, name)
         unchanged = bool(city and city.osm_digest == digest and time_zone in (None, city.time_zone))
@@ -205,9 +208,11 @@ def load(
         streets = cut(
             read(
                 path,
+                rules,
                 lambda done: bars.update(reading, completed=min(done, ways)),
                 walking_defaults(connection),
-            )
+            ),
+            rules,
         )
         if path.stat().st_mtime_ns != written:
             raise OperatorError(f"{path} changed while it was read: wait until it is complete")
@@ -221,7 +226,7 @@ def load(
                 city = None
         zone = time_zone or (city.time_zone if city else tzfpy.get_tz(*centre))
         clock = Clock(zone, *centre, since=date.today().replace(day=1))
-        closed, left_out = closures(streets, clock)
+        closed, left_out = closures(streets, rules, clock)
         bars.remove_task(reading)
         loaded = Loaded(
             name=name,
@@ -251,7 +256,7 @@ def load(
         with node_order.computing(*graph) as order:
             del graph
             tables.store(connection, city_id, loaded.edges, order, bars)
-        places.replace(connection, city_id, None if streets_only else path, clock, bars)
+        places.replace(connection, city_id, None if streets_only else path, rules, clock, bars)
         stored = places.summary(connection, city_id)
         # The risk comes last, because the session keeps its memory, which would add to that of
         # reading the places.
@@ -288,14 +293,15 @@ def reader_version() -> int:
     return READER + places.READER
 
 
-def _digest(path: Path, streets_only: bool) -> str:
-    """Return a digest of the file and of the importer's versions (`READER`, `places.READER`).
+def _digest(path: Path, rules: Rules, streets_only: bool) -> str:
+    """Return a digest of the file, the rules and the importer's versions.
 
     If it equals the city's stored digest, the import would yield the same data again.
     """
     with path.open("rb") as file:
         digest = hashlib.file_digest(file, "sha256")
     digest.update(f"reader {READER}, places {0 if streets_only else places.READER}".encode())
+    digest.update(rules.digest.encode())
     return digest.hexdigest()
 
 

@@ -14,13 +14,9 @@ from numpy.typing import NDArray
 
 from ops.loading.streets.arrays import Flags, Floats, Integers, components, segment_metres
 from ops.loading.streets.features import Way
+from ops.loading.tag_rules import Rules
 
 _THRESHOLD_M = 0.5
-_LARGEST_M = 10_000
-"""Streets behind a private way that are longer in total, or include a through road, are a district
-of their own. The private ways within it are then no short cuts either.
-"""
-_THROUGH_ROADS = {"trunk", "primary", "secondary", "tertiary"}
 
 
 class Edges(NamedTuple):
@@ -45,7 +41,7 @@ class Access(NamedTuple):
     is_gate: Flags
 
 
-def find(edges: Edges, ways: Sequence[Way], at_gate: Flags) -> tuple[Edges, Access]:
+def find(edges: Edges, ways: Sequence[Way], at_gate: Flags, rules: Rules) -> tuple[Edges, Access]:
     """Cut thresholds and gates off the edges, and drop private ways that no public way leads to.
 
     `at_gate` says for both ends of each edge whether a private gate or door is there.
@@ -55,7 +51,7 @@ def find(edges: Edges, ways: Sequence[Way], at_gate: Flags) -> tuple[Edges, Acce
     at_gate = at_gate & (np.bincount(ends.ravel()) > 1)[ends]
     if not is_private.any() and not at_gate.any():
         return edges, Access(np.zeros(len(ends), np.int32), is_private, is_private)
-    is_open, is_reached = _open_edges(edges, ways, is_private, at_gate)
+    is_open, is_reached = _open_edges(edges, ways, is_private, at_gate, rules)
     at_open = _meets(ends, is_open[:, None] & ~at_gate)
     is_mouth = np.where(is_open[:, None], at_gate, at_open)
     zone = _parts(ends, ~is_open, at_open & is_mouth) + 1
@@ -73,16 +69,24 @@ def find(edges: Edges, ways: Sequence[Way], at_gate: Flags) -> tuple[Edges, Acce
 
 
 def _open_edges(
-    edges: Edges, ways: Sequence[Way], is_private: Flags, at_gate: Flags
+    edges: Edges, ways: Sequence[Way], is_private: Flags, at_gate: Flags, rules: Rules
 ) -> tuple[Flags, Flags]:
-    """Return which edges lie outside all estates, and which are connected to such an edge."""
+    """Return which edges lie outside all estates, and which are connected to such an edge.
+
+    Streets behind a private way that are very long in total, or include a through road, are a
+    district of their own. The private ways within it are then no short cuts either.
+    """
     whole = _parts(edges.ends, np.ones_like(is_private), np.zeros_like(at_gate))[:, 0]
     part = _parts(edges.ends, ~is_private, at_gate)[:, 0]
-    is_through = np.array([way.highway in _THROUGH_ROADS for way in ways], bool)[edges.way]
-    size = np.bincount(part, (edges.length_m() + _LARGEST_M * is_through) * ~is_private)[part]
+    is_through = np.array([way.highway in rules.through_road for way in ways], bool)[edges.way]
+    size = np.bincount(
+        part, (edges.length_m() + rules.largest_estate_m * is_through) * ~is_private
+    )[part]
     largest = np.zeros(whole.max() + 1)
     np.maximum.at(largest, whole, size)
-    return ~is_private & (size >= np.minimum(largest, _LARGEST_M)[whole]), (largest > 0)[whole]
+    return ~is_private & (size >= np.minimum(largest, rules.largest_estate_m)[whole]), (
+        largest > 0
+    )[whole]
 
 
 def _meets(ends: Integers, chosen: Flags) -> Flags:

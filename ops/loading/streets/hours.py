@@ -14,10 +14,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ops.loading.schedule import DAY, Calendar, Clock
-from ops.loading.streets.walkable import CONDITIONAL, TIMED, Tags, clauses
+from ops.loading.streets.walkable import CONDITIONAL, TIMED, clauses
+from ops.loading.tag_rules import Rules, Tags
 
 MOST_CLAUSES = 12
 Flags = NDArray[np.bool_]
+Test = Callable[[Tags, Rules], bool]
 Ranges = list[tuple[int, int]]
 
 _MOST_YEARS = 6
@@ -38,12 +40,12 @@ class Hours:
     `left_out` collects the conditions that were ignored because they could not be parsed as times.
     """
 
-    def __init__(self, clock: Clock) -> None:
+    def __init__(self, clock: Clock, rules: Rules) -> None:
         self.left_out: set[str] = set()
-        self._clock = clock
+        self._clock, self._rules = clock, rules
         self._periods: dict[int, _Period] = {}
 
-    def closed(self, tags: Tags, is_closed: Callable[[Tags], bool]) -> dict[int, Ranges]:
+    def closed(self, tags: Tags, is_closed: Test) -> dict[int, Ranges]:
         """Return, for each month, the ranges of minutes at which these tags close a way or gate.
 
         The ranges are those of core.road_closures. `is_closed` is called with the tags that apply
@@ -55,7 +57,7 @@ class Hours:
             named = [int(year) for key in TIMED for year in _YEAR.findall(tags.get(key) or "")]
             years = min(_MOST_YEARS, 2 + max(0, max(named, default=0) - self._clock.since.year))
         if years not in self._periods:
-            self._periods[years] = _Period(self._clock, years, self.left_out)
+            self._periods[years] = _Period(self._clock, self._rules, years, self.left_out)
         period = self._periods[years]
         closed = period.closed(tags, is_closed)
         if not closed.any():
@@ -66,8 +68,8 @@ class Hours:
 class _Period:
     """Evaluates tags for each minute of some years, from the month of the import on."""
 
-    def __init__(self, clock: Clock, years: int, left_out: set[str]) -> None:
-        self._left_out = left_out
+    def __init__(self, clock: Clock, rules: Rules, years: int, left_out: set[str]) -> None:
+        self._rules, self._left_out = rules, left_out
         until = clock.since.replace(year=clock.since.year + years)
         self._days = [clock.since + timedelta(days) for days in range((until - clock.since).days)]
         self._calendar = Calendar(clock, clock.since, len(self._days), is_strict=False)
@@ -76,12 +78,12 @@ class _Period:
         # Keep the cache small, because each entry has a flag for every minute of the year (0.5 MB).
         self._minutes = lru_cache(maxsize=16 if years == 1 else 0)(self._open_minutes)
 
-    def closed(self, tags: Tags, is_closed: Callable[[Tags], bool]) -> Flags:
+    def closed(self, tags: Tags, is_closed: Test) -> Flags:
         """Return whether each minute is closed, with one row for each day."""
         timed = [
             (key, value, minutes)
             for key in CONDITIONAL
-            for value, condition in clauses(tags, key)
+            for value, condition in clauses(tags, self._rules, key)
             if (minutes := self._all_hold(condition)) is not None
         ][:MOST_CLAUSES]
         # For each minute, record which conditional clauses apply as a bit mask. Only a few
@@ -92,7 +94,7 @@ class _Period:
         closes = np.zeros(1 << len(timed), bool)
         for case in {int(holding[0]), *holding[1:][holding[1:] != holding[:-1]].tolist()}:
             values = {key: value for bit, (key, value, _) in enumerate(timed) if case >> bit & 1}
-            closes[case] = is_closed(_At(tags, values))
+            closes[case] = is_closed(_At(tags, values), self._rules)
         closed = closes[holding]
         if opening := tags.get("opening_hours"):
             open_minutes = self._minutes(opening)

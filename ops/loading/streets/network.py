@@ -27,6 +27,7 @@ from ops.loading.streets.reader import Barriers, Defaults, MapReader
 from ops.loading.streets.squares import area_within
 from ops.loading.streets.surroundings import Surrounding, point_sets
 from ops.loading.streets.walkable import CLOSED, TimedTags
+from ops.loading.tag_rules import Rules
 from ops.shared.errors import OperatorError
 
 TOO_SHORT = "fewer than two nodes in the file"
@@ -91,14 +92,17 @@ class Streets:
 
 
 def read(
-    path: Path, advance: Callable[[int], object] = lambda _: None, defaults: Defaults | None = None
+    path: Path,
+    rules: Rules,
+    advance: Callable[[int], object] = lambda _: None,
+    defaults: Defaults | None = None,
 ) -> Ways:
     """Read the walkable ways of an OSM file, reporting the number of ways read to `advance`.
 
     Raises OperatorError if it is not a complete map of one city, or has no walkable way.
     """
     try:
-        reader = MapReader(open_map(path), defaults)
+        reader = MapReader(open_map(path), rules, defaults)
         reader.read(advance)
     except (RuntimeError, UnicodeDecodeError) as error:
         raise not_whole(path, error) from None
@@ -242,7 +246,7 @@ def _shared(node: Integers, line: Integers) -> Flags:
     return is_shared[index]
 
 
-def cut(ways: Ways) -> Streets:
+def cut(ways: Ways, rules: Rules) -> Streets:
     """Cut ways into edges at shared nodes, barriers, gates and missing nodes.
 
     At an impassable barrier, each edge ends at a separate vertex, so that no route can pass
@@ -294,7 +298,7 @@ def cut(ways: Ways) -> Streets:
     drawn = int(np.count_nonzero(np.bincount(edges.way)))
     at_private_gate = is_private_gate[spans]
     del way, part, node, lonlat, keys, own, order, first, last, spans, uses
-    edges, access = estates.find(edges, ways.ways, at_private_gate)
+    edges, access = estates.find(edges, ways.ways, at_private_gate, rules)
     if not len(edges.way):
         raise OperatorError("the map holds no walkable way that is open to the public")
 

@@ -11,9 +11,8 @@ import osmium
 from ops.loading.streets import walkable
 from ops.loading.streets.features import Area, Lines
 from ops.loading.streets.squares import area_within, is_square
-from ops.loading.streets.walkable import Tags
+from ops.loading.tag_rules import Rules, Tags
 
-KEYS = ("building", "barrier", "natural", "amenity", "landuse")
 _CELL = 10_000
 """The side of a grid cell in degrees times 10^7, which is about 100 m."""
 _BATCH = 2000
@@ -21,14 +20,10 @@ _OVERLAP = 3e-6
 """A building that reaches less than this many degrees (30 cm) into a square only borders it."""
 
 
-def is_solid(tags: Tags) -> bool:
+def is_solid(tags: Tags, rules: Rules) -> bool:
     """Return whether nobody can walk through an area."""
-    return (
-        tags.get("building") not in (None, "no", "roof", "carport", "bridge")
-        or tags.get("natural") == "water"
-        or tags.get("amenity") == "fountain"
-        or tags.get("landuse") == "construction"
-    ) and _is_on_ground(tags)
+    is_building = bool(tags.get("building")) and tags.get("building") not in rules.open_building
+    return (is_building or rules.obstacle.matches(tags)) and _is_on_ground(tags)
 
 
 def _is_on_ground(tags: Tags) -> bool:
@@ -39,13 +34,15 @@ def _is_on_ground(tags: Tags) -> bool:
     return not is_raised and not is_buried and walkable.level(tags) == 0
 
 
-def on_squares(areas: list[Area], lines: Lines, ways: Iterable[Any]) -> dict[int, list[Any]]:
+def on_squares(
+    areas: list[Area], lines: Lines, ways: Iterable[Any], rules: Rules
+) -> dict[int, list[Any]]:
     """Return the obstacles of each square, by its index in `areas`. `ways` are those of osmium."""
     squares = {n: a for n, a in enumerate(areas) if a.way and is_square(a.way) and not a.way.level}
     if not squares:
         return {}
     obstacles = _Obstacles(dict(zip(squares, _shapes(squares.values(), lines), strict=True)))
-    drawn = obstacles.candidates(ways)
+    drawn = obstacles.candidates(ways, rules)
     while batch := list(islice(drawn, _BATCH)):
         obstacles.add(_parsed(batch))
     obstacles.add(list(_shapes((area for area in areas if area.is_solid), lines)))
@@ -77,17 +74,17 @@ class _Obstacles:
             if (east - west) * (north - south) < 10_000:  # Anything larger is a mapping error.
                 self._cells.update(product(range(west - 2, east + 3), range(south - 1, north + 2)))
 
-    def candidates(self, ways: Iterable[Any]) -> Iterator[tuple[str, bool]]:
+    def candidates(self, ways: Iterable[Any], rules: Rules) -> Iterator[tuple[str, bool]]:
         """Yield the WKB of each obstacle near a square, and whether it is an area."""
         factory = osmium.geom.WKBFactory()
         for way in ways:
             nodes, tags = way.nodes, way.tags
-            is_fence = tags.get("barrier") in walkable.SOLID_BARRIERS
+            is_fence = tags.get("barrier") in rules.wall
             # Most ways are houses far from any square, so one corner must be enough to skip them.
             if len(nodes) < 2 or not (is_fence or self._is_near(nodes[0])):
                 continue
             tags = dict(islice(tags, len(tags)))
-            is_area = len(nodes) > 3 and way.is_closed() and is_solid(tags)
+            is_area = len(nodes) > 3 and way.is_closed() and is_solid(tags, rules)
             if is_area or (is_fence and _is_on_ground(tags)):
                 # A way is skipped if the file lacks one of its nodes.
                 with suppress(osmium.InvalidLocationError, RuntimeError):

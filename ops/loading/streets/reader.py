@@ -13,10 +13,11 @@ import osmium
 
 from ops.loading.streets import grounds, hazards, obstacles, surroundings, walkable
 from ops.loading.streets.features import Area, Lines, Way
-from ops.loading.streets.walkable import TIMED, Tags, TimedTags
+from ops.loading.streets.walkable import TIMED, TimedTags
+from ops.loading.tag_rules import Rules, Tags
 
 Defaults = Callable[[float, float], Collection[str]]
-"""Returns the kinds in `walkable.NEEDS_INVITATION` that are walkable at (lon, lat)."""
+"""Returns the kinds in `Rules.walkable_if_allowed` that are walkable at (lon, lat)."""
 
 _PASSAGE_KEYS = ("barrier", "entrance", "door", "exit", "access", "foot", "ford", *TIMED)
 _KINDS = ("highway", "railway", "public_transport")
@@ -44,7 +45,9 @@ class Barriers:
 class MapReader:
     """Reads a file in several passes, nodes before ways, so the file's order does not matter."""
 
-    def __init__(self, file: osmium.io.File, defaults: Defaults | None = None) -> None:
+    def __init__(
+        self, file: osmium.io.File, rules: Rules, defaults: Defaults | None = None
+    ) -> None:
         self.lines = Lines()
         self.areas: list[Area] = []
         self.barriers = Barriers()
@@ -66,6 +69,9 @@ class MapReader:
         self.ways_read = 0
         """The number of streets read, walkable or not."""
         self._file = file
+        self._rules = rules
+        self._land = surroundings.Land(rules)
+        self._area_keys = ("building", "shop", "amenity", *self._land.kinds, *rules.obstacle)
         self._defaults = defaults
         self._gate_nodes: set[int] = set()
         self._versions: dict[int, int] = {}
@@ -89,7 +95,7 @@ class MapReader:
         """Read the whole file, reporting the number of ways read to `advance`."""
         self._read_nodes_and_relations()
         handlers = [] if self._ways_carry_positions() else [self._positions]
-        wanted = osmium.filter.KeyFilter(*_KINDS, *TIMED, *surroundings.AREA_KEYS, "route")
+        wanted = osmium.filter.KeyFilter(*_KINDS, *TIMED, *self._area_keys, "route")
         for count, way in enumerate(self._entities(osmium.osm.WAY, *handlers, wanted)):
             self._add(way)
             if count % 1000 == 0:
@@ -97,8 +103,9 @@ class MapReader:
         self.ways_read = len(self._versions)
         self._versions.clear()
         self._read_outlines(handlers)
-        solid = self._entities(osmium.osm.WAY, osmium.filter.KeyFilter(*obstacles.KEYS), *handlers)
-        self.obstacles = obstacles.on_squares(self.areas, self.lines, solid)
+        keys = ("building", "barrier", *self._rules.obstacle)
+        solid = self._entities(osmium.osm.WAY, osmium.filter.KeyFilter(*keys), *handlers)
+        self.obstacles = obstacles.on_squares(self.areas, self.lines, solid, self._rules)
         # Free the indexes now, because building the network is the peak of the import's memory.
         self._line_of.clear()
         self._table.clear()
@@ -111,10 +118,10 @@ class MapReader:
 
     def _read_nodes_and_relations(self) -> None:
         of_nodes = osmium.filter.KeyFilter(
-            *surroundings.NODE_KEYS, *_PASSAGE_KEYS, "highway", "crossing"
+            "shop", "addr:housenumber", *self._rules.staffed, *_PASSAGE_KEYS, "highway", "crossing"
         )
         of_nodes.enable_for(osmium.osm.NODE)
-        of_relations = osmium.filter.KeyFilter(*_KINDS, *TIMED, *surroundings.AREA_KEYS)
+        of_relations = osmium.filter.KeyFilter(*_KINDS, *TIMED, *self._area_keys)
         of_relations.enable_for(osmium.osm.RELATION)
         kinds = osmium.osm.NODE | osmium.osm.RELATION
         for entity in self._entities(kinds, self._positions, of_nodes, of_relations):
@@ -122,9 +129,11 @@ class MapReader:
             if entity.is_relation():
                 if tags.get("type") in _OUTLINES:
                     members = tuple(member.ref for member in entity.members if member.type == "w")
-                    kind = surroundings.land(tags) or surroundings.sign_of_people(tags)
-                    self._add_area(tags, _way(entity.id, tags, is_area=True), kind, members)
-                    if obstacles.is_solid(tags):
+                    kind = self._land.kind(tags) or surroundings.sign_of_people(tags, self._rules)
+                    self._add_area(
+                        tags, _way(entity.id, tags, self._rules, is_area=True), kind, members
+                    )
+                    if obstacles.is_solid(tags, self._rules):
                         self.areas.append(Area(None, None, None, members, is_solid=True))
                 continue
             self._add_node(entity, dict(islice(tags, len(tags))))
@@ -132,20 +141,20 @@ class MapReader:
     def _add_node(self, entity: Any, tags: dict[str, str]) -> None:
         if crossing := surroundings.crossing(tags):
             self._add_crossing(crossing, entity.location)
-        if sign := surroundings.sign_of_people(tags):
+        if sign := surroundings.sign_of_people(tags, self._rules):
             self.signs[sign].extend((entity.location.x, entity.location.y))
         if tags.keys().isdisjoint(_PASSAGE_KEYS):
             return
-        if tags.get("barrier") in walkable.GATES:
+        if tags.get("barrier") in self._rules.gate:
             self._gate_nodes.add(entity.id)
-        if hazards.is_deep_ford(tags):
+        if hazards.is_deep_ford(tags, self._rules):
             self.barriers.closed.append(entity.id)
-        elif walkable.closes(tags) and not walkable.opens_at_times(tags):
-            is_private = walkable.is_private_gate(tags)
+        elif walkable.closes(tags, self._rules) and not walkable.opens_at_times(tags, self._rules):
+            is_private = walkable.is_private_gate(tags, self._rules)
             (self.barriers.private if is_private else self.barriers.closed).append(entity.id)
             if "barrier" not in tags:
                 self.barriers.doors.append(entity.id)
-        elif walkable.is_passage(tags) and (hours := walkable.hours(tags)):
+        elif walkable.is_passage(tags) and (hours := walkable.hours(tags, self._rules)):
             self.gates[entity.id] = hours
 
     def _ways_carry_positions(self) -> bool:
@@ -176,11 +185,11 @@ class MapReader:
                 self._add_crossing(crossing, node.location)
         if self._is_open_by_default(tags, way):
             tags[walkable.BY_DEFAULT] = "yes"
-        found = _way(number, tags, is_area=walkable.is_area(tags) and way.is_closed())
-        hazard = found and hazards.hazard(tags, lambda: _length_m(way.nodes))
+        found = _way(number, tags, self._rules, is_area=walkable.is_area(tags) and way.is_closed())
+        hazard = found and hazards.hazard(tags, self._rules, lambda: _length_m(way.nodes))
         if found is None or hazard:
-            self._reasons[number] = hazard or walkable.refusal(tags) or ""
-            if surroundings.is_public_road(tags):
+            self._reasons[number] = hazard or walkable.refusal(tags, self._rules) or ""
+            if surroundings.is_public_road(tags, self._rules):
                 self._add_line("road", way)
             return
         self._reasons.pop(number, None)
@@ -193,13 +202,13 @@ class MapReader:
     def _admit_residents(self, nodes: Iterable[int]) -> None:
         """Make gates that are private at night private all day: closures bind residents too."""
         for node in nodes:
-            if node in self.gates and walkable.is_private_at_times(self.gates[node]):
+            if node in self.gates and walkable.is_private_at_times(self.gates[node], self._rules):
                 del self.gates[node]
                 self.barriers.private.append(node)
 
     def _is_open_by_default(self, tags: Tags, way: Any) -> bool:
         highway = tags.get("highway")
-        if highway not in walkable.NEEDS_INVITATION or not self._defaults:
+        if highway not in self._rules.walkable_if_allowed or not self._defaults:
             return False
         # Nodes that were drawn in an editor have no position yet. Any node of the map will do then.
         for node in chain(way.nodes, self._entities(osmium.osm.NODE)):
@@ -209,11 +218,11 @@ class MapReader:
 
     def _add_surrounding(self, way: Any) -> None:
         tags, nodes = way.tags, way.nodes
-        if surroundings.is_ferry(tags):
+        if surroundings.is_ferry(tags, self._rules):
             self._add_line("ferry", way)
         elif (corners := len(nodes) - 1) > 1 and way.is_closed():
-            land = surroundings.land(tags)
-            if not land and (sign := surroundings.sign_of_people(tags)):
+            land = self._land.kind(tags)
+            if not land and (sign := surroundings.sign_of_people(tags, self._rules)):
                 for corner in range(0, corners, math.ceil(corners / _CORNERS)):
                     location = nodes[corner].location
                     self.signs[sign].extend((location.x, location.y))
@@ -228,18 +237,21 @@ class MapReader:
 
     def _add_line(self, kind: str, way: Any) -> None:
         row = surroundings.Surrounding(
-            kind, None, walkable.name(way.tags), walkable.is_lit(way.tags)
+            kind, None, walkable.name(way.tags), walkable.is_lit(way.tags, self._rules)
         )
         self.other_lines.append((self.lines.add(way.nodes, None), row))
 
     def _add_area(
         self, tags: Tags, way: Way | None, kind: str | None, members: tuple[int, ...]
     ) -> None:
-        hours = grounds.hours(tags) if way is None else None
+        hours = grounds.hours(tags, self._rules) if way is None else None
         if way or hours or kind:
             area = Area(way, hours, kind, members)
             if hours:
-                area.is_park, area.is_enclosed = grounds.is_park(tags), grounds.is_enclosed(tags)
+                area.is_park, area.is_enclosed = (
+                    self._rules.park.matches(tags),
+                    grounds.is_enclosed(tags, self._rules),
+                )
             self.areas.append(area)
 
     def _read_outlines(self, handlers: list[Any]) -> None:
@@ -251,7 +263,7 @@ class MapReader:
             for way in self._entities(osmium.osm.WAY, *handlers):
                 if way.id in wanted and way.id not in self._line_of:
                     self._line_of[way.id] = self.lines.add(way.nodes, None)
-                    if grounds.is_fence(way.tags):
+                    if grounds.is_fence(way.tags, self._rules):
                         fences.add(way.id)
         for area in self.areas:
             for member in area.members:
@@ -289,26 +301,28 @@ class MapReader:
                 self.lines.x[position], self.lines.y[position] = places[node]
 
 
-def _way(number: int, tags: Tags, *, is_area: bool) -> Way | None:
+def _way(number: int, tags: Tags, rules: Rules, *, is_area: bool) -> Way | None:
     """Build a `Way` from its tags, or return None if it is never walkable."""
     if walkable.kind(tags) is None:
         return None
-    is_private = bool(walkable.refusal(tags)) and not walkable.opens_at_times(tags)
-    if is_private and walkable.refusal(tags, is_resident=True):
+    is_private = bool(walkable.refusal(tags, rules)) and not walkable.opens_at_times(tags, rules)
+    if is_private and walkable.refusal(tags, rules, is_resident=True):
         return None
     # Opening hours do not bind residents, but works do.
-    has_hours = not is_private or any(walkable.clauses(tags, key) for key in ("access", "foot"))
+    has_hours = not is_private or any(
+        walkable.clauses(tags, rules, key) for key in ("access", "foot")
+    )
     return Way(
         number,
         intern(walkable.kind(tags) or ""),
         (name := walkable.name(tags)) and intern(name),
-        walkable.is_lit(tags),
-        walkable.direction(tags),
-        walkable.hours(tags) if has_hours else None,
+        walkable.is_lit(tags, rules),
+        walkable.direction(tags, rules),
+        walkable.hours(tags, rules) if has_hours else None,
         walkable.level(tags),
-        walkable.has_sidewalk(tags),
+        walkable.has_sidewalk(tags, rules),
         walkable.is_sidewalk(tags),
-        min(hazards.speed_kmh(tags), 999) or None,
+        min(hazards.speed_kmh(tags, rules), 999) or None,
         is_private,
         is_area,
     )

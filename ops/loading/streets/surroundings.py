@@ -12,50 +12,11 @@ import numpy as np
 import psycopg
 from numpy.typing import NDArray
 
-from ops.loading.streets.walkable import Tags, forbids, level
+from ops.loading.streets.walkable import forbids, level
+from ops.loading.tag_rules import Rules, Tags
 
 Floats = NDArray[np.float64]
 
-NODE_KEYS = ("shop", "amenity", "tourism", "addr:housenumber")
-AREA_KEYS = ("building", "shop", "amenity", "landuse", "leisure", "natural")
-"""The OSM tag keys that mark an area as relevant to `land` or `sign_of_people`.
-
-The reader filters by these keys, so that it can skip other areas.
-"""
-
-_LAND = {
-    "woods": {
-        "natural": {"wood", "scrub", "heath", "wetland"},
-        "landuse": {"forest"},
-        "leisure": {"nature_reserve"},
-    },
-    "cemetery": {"landuse": {"cemetery"}, "amenity": {"grave_yard"}},
-    "park": {
-        "leisure": {"park", "garden", "recreation_ground", "common", "golf_course"},
-        "landuse": {"recreation_ground", "allotments"},
-    },
-    "industrial": {"landuse": {"industrial", "port", "brownfield", "quarry", "landfill"}},
-}
-_KIND_OF_LAND = {
-    (key, value): kind
-    for kind, by_key in _LAND.items()
-    for key, values in by_key.items()
-    for value in values
-}
-_LAND_KEYS = tuple(dict.fromkeys(key for key, _ in _KIND_OF_LAND))
-_STAFFED = {
-    *("bar", "pub", "restaurant", "cafe", "fast_food", "nightclub", "cinema", "theatre"),
-    *("pharmacy", "police", "hospital", "fuel"),
-}
-_EMPTY_AT_NIGHT = {
-    *("no", "industrial", "warehouse", "garage", "garages", "carport", "parking", "shed", "hut"),
-    *("roof", "ruins", "hangar", "barn", "greenhouse", "service", "construction", "storage_tank"),
-    *("toilets", "kiosk", "chapel", "mausoleum"),
-}
-_PUBLIC_ROADS = {
-    *("trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "living_street"),
-    *("primary_link", "secondary_link", "tertiary_link", "busway"),
-}
 _MAIN_ROADS = {"motorway", "trunk", "primary", "secondary"}
 CROSSINGS = ("lights", "markings", "no crossing")
 _TRAFFIC = ("main road", *CROSSINGS)
@@ -76,31 +37,46 @@ class Surrounding(NamedTuple):
     is_lit: bool | None = None
 
 
-def land(tags: Tags) -> str | None:
-    """Return "woods", "cemetery", "park" or "industrial" for such an area, otherwise None."""
-    for key in _LAND_KEYS:
-        if (value := tags.get(key)) and (kind := _KIND_OF_LAND.get((key, value))):
-            return kind
-    return None
+class Land:
+    """Finds the kind of an area, with one lookup for each key, because every house is tested."""
+
+    def __init__(self, rules: Rules) -> None:
+        # If an area has several of these keys, the first one decides.
+        self.kinds: dict[str, dict[str, str]] = {"natural": {}, "landuse": {}, "leisure": {}}
+        for kind, tags in (
+            ("industrial", rules.industrial),
+            ("park", rules.parkland),
+            ("cemetery", rules.cemetery),
+            ("woods", rules.woods),
+        ):
+            for key, values in tags.items():
+                self.kinds.setdefault(key, {}).update(dict.fromkeys(values, kind))
+
+    def kind(self, tags: Tags) -> str | None:
+        """Return "woods", "cemetery", "park" or "industrial" for such an area, otherwise None."""
+        for key, kinds in self.kinds.items():
+            if (value := tags.get(key)) and (kind := kinds.get(value) or kinds.get("*")):
+                return kind
+        return None
 
 
-def sign_of_people(tags: Tags) -> str | None:
+def sign_of_people(tags: Tags, rules: Rules) -> str | None:
     """Return "shop" for a place with staff and customers, "building" for a house, or None."""
     is_shop = tags.get("shop") not in (None, "no", "vacant")
-    if is_shop or tags.get("amenity") in _STAFFED or tags.get("tourism") in ("hotel", "hostel"):
+    if is_shop or rules.staffed.matches(tags):
         return "shop"
     if building := tags.get("building"):
-        return None if building in _EMPTY_AT_NIGHT else "building"
+        return None if building in rules.empty_at_night else "building"
     return "building" if tags.get("addr:housenumber") else None
 
 
-def is_public_road(tags: Tags) -> bool:
+def is_public_road(tags: Tags, rules: Rules) -> bool:
     """Return whether a way is a public road that is not underground.
 
     Such a road is stored even if it is closed to walkers, because a separately mapped sidewalk may
     run beside it.
     """
-    return tags.get("highway") in _PUBLIC_ROADS and level(tags) >= 0
+    return tags.get("highway") in rules.public_road and level(tags) >= 0
 
 
 def is_main_road(tags: Tags) -> bool:
@@ -120,9 +96,9 @@ def crossing(tags: Tags) -> str | None:
     return "markings" if (kind or markings or highway == "crossing") and not is_bare else None
 
 
-def is_ferry(tags: Tags) -> bool:
+def is_ferry(tags: Tags, rules: Rules) -> bool:
     """Return whether a way is the line of a ferry that takes walkers."""
-    return tags.get("route") == "ferry" and not forbids(tags)
+    return tags.get("route") == "ferry" and not forbids(tags, rules)
 
 
 def point(kind: str, lon: float, lat: float) -> Surrounding:

@@ -7,14 +7,9 @@ escalators.
 """
 
 import re
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
-
-class Tags(Protocol):
-    """The tags of an OSM object: a dict, or pyosmium's tag list, which is used without copying."""
-
-    def get(self, key: str, /) -> str | None:
-        """Return a tag's value, or None."""
+from ops.loading.tag_rules import Rules, Tags
 
 
 class TimedTags(NamedTuple):
@@ -30,53 +25,14 @@ class TimedTags(NamedTuple):
         return next((value for found, value in self.pairs if found == key), None)
 
 
-WALKABLE = {
-    *("trunk", "trunk_link", "primary", "primary_link", "secondary", "secondary_link"),
-    *("tertiary", "tertiary_link", "unclassified", "residential", "living_street", "road"),
-    *("service", "track", "pedestrian", "footway", "path", "steps", "corridor", "platform"),
-    *("crossing", "elevator"),
-}
-# Whether people may walk on these kinds of way differs between countries. They are therefore
-# walkable only if tagged as open to walkers or as having a sidewalk, or by core.walking_defaults.
-NEEDS_INVITATION = {"cycleway", "bridleway"}
 BY_DEFAULT = "saferoute:foot_by_default"
-"""A tag that the import adds to such a way if its country allows walkers on it."""
+"""A tag that the import adds to a cycle path or bridleway if its country allows walkers on it."""
 ASSUMED = "saferoute:assumed_hours"
-"""A tag that the import adds to a way whose hours are `INDOOR_HOURS` for lack of others."""
-
-ALLOWED = {"yes", "designated", "permissive", "destination", "official", "customers"}
-FORBIDDEN = {
-    *("no", "private", "use_sidepath", "military", "restricted", "permit", "emergency"),
-    *("agricultural", "forestry", "delivery", "residents"),
-}
-PRIVATE = {"private", "residents", "permit"}
-SIDEWALK = {"yes", "both", "left", "right"}
-NO_SIDEWALK = {"no", "none"}
-SOLID_BARRIERS = {"wall", "city_wall", "retaining_wall", "fence", "hedge"}
-# Barriers that stop walkers when locked. Other locked barriers stop only cars.
-GATES = {
-    *("gate", "kissing_gate", "hampshire_gate", "wicket_gate", "sliding_gate", "door", "entrance"),
-    *("turnstile", "full-height_turnstile", "security_control"),
-}
-
-NOT_IN_USE = ("disused", "abandoned", "construction", "proposed")
-# The trail grades that are easy enough for a walk home in the dark. Harder trails are rejected, as
-# they are by default in the Valhalla router.
-EASY = {
-    "sac_scale": {"hiking", "strolling"},
-    "trail_visibility": {"excellent", "good", "intermediate"},
-}
+"""A tag that the import adds to an indoor way whose hours it has assumed."""
 
 CONDITIONAL = ("access", "foot", "locked")
 """The tag keys that can have a variant for certain hours, such as `access:conditional`."""
 TIMED = ("opening_hours", *(f"{key}:conditional" for key in CONDITIONAL))
-INDOOR_HOURS = "06:00-22:00"
-"""The opening hours that are assumed for an indoor passage without tagged hours."""
-# Ignore `opening_hours` on a way with one of these keys. The hours then belong to a business, such
-# as a market on a square, and not to the way.
-BUSINESS = ("amenity", "shop", "office", "craft", "tourism", "healthcare")
-# Ways of these kinds close when the park around them closes. Streets through a park stay open.
-PATHS = {"footway", "path", "pedestrian", "steps", "track", "cycleway", "bridleway", "corridor"}
 
 NOT_FOR_WALKERS = "not a kind of way for walkers"
 CLOSED = "closed to walkers"
@@ -92,6 +48,11 @@ def kind(tags: Tags) -> str | None:
     return "platform" if is_platform else None
 
 
+def is_for_cars(highway: str, rules: Rules) -> bool:
+    """Return whether a kind of way is a street or a road."""
+    return highway not in rules.path and highway not in ("platform", "crossing", "elevator")
+
+
 def name(tags: Tags) -> str | None:
     """Return a way's name or, for a road that has none, its number, such as "B 999"."""
     if found := tags.get("name"):
@@ -101,28 +62,30 @@ def name(tags: Tags) -> str | None:
     return (is_road and (tags.get("ref") or "").partition(";")[0].strip()) or None
 
 
-def refusal(tags: Tags, *, is_resident: bool = False) -> str | None:
+def refusal(tags: Tags, rules: Rules, *, is_resident: bool = False) -> str | None:
     """Return why a way is not walkable, or None if it is. Residents may use private ways."""
     highway = kind(tags)
-    if highway not in WALKABLE and highway not in NEEDS_INVITATION:
+    if highway not in rules.walkable and highway not in rules.walkable_if_allowed:
         return NOT_FOR_WALKERS
-    if "yes" in map(tags.get, NOT_IN_USE):
+    if rules.not_in_use.matches(tags):
         return UNUSED
-    if tags.get("tidal") == "yes" or (highway in PATHS and _is_hard(tags)):
+    if rules.dangerous.matches(tags) or (highway in rules.path and _is_hard(tags, rules)):
         return TOO_HARD
-    if forbids(tags) and not (is_resident and is_private(tags) and highway != "platform"):
+    if forbids(tags, rules) and not (
+        is_resident and is_private(tags, rules) and highway != "platform"
+    ):
         return CLOSED
-    if tags.get("foot") in ALLOWED:
+    if tags.get("foot") in rules.allowed:
         return None
-    if tags.get("motorroad") == "yes":
+    if rules.motor_road.matches(tags):
         return CLOSED
-    if highway in NEEDS_INVITATION and tags.get("sidewalk") not in SIDEWALK:
+    if highway in rules.walkable_if_allowed and tags.get("sidewalk") not in rules.sidewalk:
         # `segregated` says how walkers and cyclists share a path, so both may use it.
         return None if tags.get(BY_DEFAULT) or tags.get("segregated") else NOT_FOR_WALKERS
     return None
 
 
-def direction(tags: Tags) -> int:
+def direction(tags: Tags, rules: Rules) -> int:
     """Return 0 if walkers may go both ways, 1 if only forwards, and -1 if only backwards."""
     oneway = tags.get("oneway:foot") or tags.get("foot:oneway")
     conveying = tags.get("conveying")
@@ -133,17 +96,17 @@ def direction(tags: Tags) -> int:
         return _ONEWAY.get(oneway, 0)
     if conveying in _CONVEYING:
         return _CONVEYING[conveying]
-    if tags.get("foot:backward") in FORBIDDEN:
+    if _keeps_out(tags.get("foot:backward"), rules):
         return 1
-    if tags.get("foot:forward") in FORBIDDEN:
+    if _keeps_out(tags.get("foot:forward"), rules):
         return -1
     return 0
 
 
-def is_lit(tags: Tags) -> bool | None:
+def is_lit(tags: Tags, rules: Rules) -> bool | None:
     """Return whether the way is lit, or None if the map does not say."""
     lit = tags.get("lit")
-    return None if lit is None else lit not in ("no", "disused")
+    return None if lit is None else lit not in rules.unlit
 
 
 def level(tags: Tags) -> int:
@@ -164,15 +127,15 @@ def level(tags: Tags) -> int:
     return 1 if _ABOVE.fullmatch(floor) else 0
 
 
-def has_sidewalk(tags: Tags) -> bool | None:
+def has_sidewalk(tags: Tags, rules: Rules) -> bool | None:
     """Return whether a street has a sidewalk; None if the map does not say."""
     left, right = (
         tags.get(f"sidewalk:{side}") or tags.get("sidewalk:both") or tags.get("sidewalk")
         for side in ("left", "right")
     )
-    if left in SIDEWALK or right in SIDEWALK:
+    if left in rules.sidewalk or right in rules.sidewalk:
         return True
-    return False if left in NO_SIDEWALK and right in NO_SIDEWALK else None
+    return False if left in rules.no_sidewalk and right in rules.no_sidewalk else None
 
 
 def is_sidewalk(tags: Tags) -> bool:
@@ -185,54 +148,70 @@ def is_sidewalk(tags: Tags) -> bool:
     )
 
 
-def forbids(tags: Tags) -> bool:
+def access(tags: Tags, rules: Rules) -> str | None:
+    """Return the value of `foot` if it has a meaning, and otherwise that of `access`."""
+    foot = tags.get("foot")
+    return foot if foot in rules.allowed or _keeps_out(foot, rules) else tags.get("access")
+
+
+def _keeps_out(value: str | None, rules: Rules) -> bool:
+    return value in rules.forbidden or value in rules.private
+
+
+def forbids(tags: Tags, rules: Rules) -> bool:
     """Return whether the `foot` or `access` tag forbids walkers."""
-    foot = tags.get("foot")
-    return foot in FORBIDDEN or (foot not in ALLOWED and tags.get("access") in FORBIDDEN)
+    return _keeps_out(access(tags, rules), rules)
 
 
-def is_private(tags: Tags) -> bool:
+def is_private(tags: Tags, rules: Rules) -> bool:
     """Return whether the `foot` or `access` tag admits only residents and their guests."""
-    foot = tags.get("foot")
-    return (foot if foot in ALLOWED or foot in FORBIDDEN else tags.get("access")) in PRIVATE
+    return access(tags, rules) in rules.private
 
 
-def _is_hard(tags: Tags) -> bool:
-    for key, easy in EASY.items():
+def _is_hard(tags: Tags, rules: Rules) -> bool:
+    for key, easy in rules.easy_trail.items():
         value = tags.get(key)
-        if value and not easy.issuperset(part.strip() for part in value.split(";")):
+        if (
+            value
+            and "*" not in easy
+            and not easy.issuperset(part.strip() for part in value.split(";"))
+        ):
             return True
-    return tags.get("via_ferrata_scale") is not None
+    return rules.hard_trail.matches(tags)
 
 
-def closes(tags: Tags) -> bool:
+def closes(tags: Tags, rules: Rules) -> bool:
     """Return whether a node is a barrier or a door that stops the public."""
     if not is_passage(tags):
         return False
     barrier = tags.get("barrier")
-    if tags.get("foot") in ALLOWED:
+    if tags.get("foot") in rules.allowed:
         # Such a gate is locked against cars, but a door has no gap beside it.
         return barrier in (None, "door") and tags.get("locked") == "yes"
-    if forbids(tags) or ((barrier is None or barrier in GATES) and tags.get("locked") == "yes"):
+    if forbids(tags, rules) or (
+        (barrier is None or barrier in rules.gate) and tags.get("locked") == "yes"
+    ):
         return True
-    return _is_no_way_in(tags) and tags.get("access") not in ALLOWED
+    return _is_no_way_in(tags, rules) and tags.get("access") not in rules.allowed
 
 
-def is_private_gate(tags: Tags) -> bool:
+def is_private_gate(tags: Tags, rules: Rules) -> bool:
     """Return whether residents can pass a node that `closes`. They have the key to a lock."""
-    return is_private(tags) and not _is_no_way_in(tags)
+    return is_private(tags, rules) and not _is_no_way_in(tags, rules)
 
 
-def is_private_at_times(tags: Tags) -> bool:
+def is_private_at_times(tags: Tags, rules: Rules) -> bool:
     """Return whether a gate admits everybody at some hours, and residents at all others."""
     key = "foot" if tags.get("foot") or tags.get("foot:conditional") else "access"
-    values = {tags.get(key) or tags.get("access"), *(value for value, _ in clauses(tags, key))}
-    return bool(values & PRIVATE) and not values & (FORBIDDEN - PRIVATE)
+    values = {
+        tags.get(key) or tags.get("access"),
+        *(value for value, _ in clauses(tags, rules, key)),
+    }
+    return bool(values & rules.private) and not values & rules.forbidden
 
 
-def _is_no_way_in(tags: Tags) -> bool:
-    is_for_emergencies = "emergency" in map(tags.get, ("entrance", "exit", "door"))
-    return is_for_emergencies or tags.get("barrier") in SOLID_BARRIERS
+def _is_no_way_in(tags: Tags, rules: Rules) -> bool:
+    return rules.emergency_exit.matches(tags) or tags.get("barrier") in rules.wall
 
 
 def is_passage(tags: Tags) -> bool:
@@ -247,7 +226,7 @@ def is_area(tags: Tags) -> bool:
     return area == "yes" or (area != "no" and kind(tags) == "platform")
 
 
-def clauses(tags: Tags, key: str) -> list[tuple[str, str]]:
+def clauses(tags: Tags, rules: Rules, key: str) -> list[tuple[str, str]]:
     """Parse the tag `KEY:conditional` into (value, condition) pairs, in the order written.
 
     If several conditions hold at once, the last pair applies. Clauses about vehicles, such as
@@ -256,28 +235,33 @@ def clauses(tags: Tags, key: str) -> list[tuple[str, str]]:
     text = tags.get(f"{key}:conditional")
     found = _CLAUSE.findall(text) if text else []
     pairs = [(value.strip(), inner.strip() or bare.strip()) for value, inner, bare in found]
-    return [pair for pair in pairs if pair[0] in ALLOWED or pair[0] in ("no", "private")]
+    return [pair for pair in pairs if pair[0] in rules.allowed or pair[0] in ("no", "private")]
 
 
-def opens_at_times(tags: Tags) -> bool:
+def opens_at_times(tags: Tags, rules: Rules) -> bool:
     """Return whether a conditional tag allows walkers at some times."""
-    return any(value in ALLOWED for key in ("access", "foot") for value, _ in clauses(tags, key))
+    return any(
+        value in rules.allowed
+        for key in ("access", "foot")
+        for value, _ in clauses(tags, rules, key)
+    )
 
 
-def hours(tags: Tags) -> TimedTags | None:
+def hours(tags: Tags, rules: Rules) -> TimedTags | None:
     """Return the tags that decide when a way or gate is open, or None if it has no hours."""
     is_indoor = tags.get("highway") == "corridor" or tags.get("indoor") not in (None, "no")
     if not is_indoor and not any(map(tags.get, _HOURS)):
         return None
-    found = {key: value for key in _DECIDING if (value := tags.get(key))}
-    is_business = any(tags.get(key) for key in BUSINESS)
-    if is_business or tags.get("barrier") == "toll_booth":
+    keys = (*_DECIDING, *rules.motor_road, *rules.emergency_exit)
+    found = {key: value for key in keys if (value := tags.get(key))}
+    if rules.business.matches(tags):
         found.pop("opening_hours", None)
     if "opening_hours" in found:
         # Ignore `locked`: a gate with opening hours is locked only outside those hours.
         found.pop("locked", None)
     if is_indoor and not found.keys() & _HOURS:
-        found |= {"opening_hours": INDOOR_HOURS, ASSUMED: "yes"}
+        assumed = f"{rules.indoor_opening_hour:02.0f}:00-{rules.indoor_closing_hour:02.0f}:00"
+        found |= {"opening_hours": assumed, ASSUMED: "yes"}
     return TimedTags(tuple(found.items())) if found.keys() & _HOURS else None
 
 
@@ -288,7 +272,7 @@ _CONVEYING = {"forward": 1, "backward": -1}
 _CLAUSE = re.compile(r"([^@;()]+)@\s*(?:\(((?:[^()]|\([^()]*\))*)\)|([^;@]+))")
 _HOURS = set(TIMED)
 _DECIDING = (
-    *("highway", "railway", "public_transport", "barrier", "motorroad", "sidewalk"),
+    *("highway", "railway", "public_transport", "barrier", "sidewalk"),
     *("entrance", "door", "exit", "segregated", BY_DEFAULT),
     *(*CONDITIONAL, *sorted(_HOURS)),
 )

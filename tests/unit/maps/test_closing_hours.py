@@ -7,19 +7,21 @@ import pytest
 from ops.loading.schedule import Clock
 from ops.loading.streets import walkable
 from ops.loading.streets.hours import Hours
-from ops.loading.streets.walkable import Tags
+from ops.loading.tag_rules import Rules, Tags
 
 LONDON = Clock("Europe/London", -0.1, 51.5, date(2026, 12, 1))
 GATE = {"barrier": "gate"}
 MONDAY, SATURDAY, SUNDAY = 0, 5, 6
 
 
-def closed(tags: Tags, times: list[str], weekday: int = MONDAY, month: int = 6) -> list[bool]:
+def closed(
+    rules: Rules, tags: Tags, times: list[str], weekday: int = MONDAY, month: int = 6
+) -> list[bool]:
     """Return for each local time, such as "21:30", whether the gate is closed."""
-    timed = walkable.hours(tags)
+    timed = walkable.hours(tags, rules)
     if timed is None:
-        return [walkable.closes(tags)] * len(times)
-    ranges = Hours(LONDON).closed(timed, walkable.closes).get(month, [])
+        return [walkable.closes(tags, rules)] * len(times)
+    ranges = Hours(LONDON, rules).closed(timed, walkable.closes).get(month, [])
     minutes = [weekday * 1440 + int(at[:2]) * 60 + int(at[3:]) for at in times]
     return [any(start <= minute < end for start, end in ranges) for minute in minutes]
 
@@ -52,11 +54,11 @@ def closed(tags: Tags, times: list[str], weekday: int = MONDAY, month: int = 6) 
 )
 @pytest.mark.parametrize("month", [1, 6])
 def test_every_way_of_tagging_open_from_8_to_21_closes_the_gate_at_night(
-    tags: dict[str, str], month: int
+    rules: Rules, tags: dict[str, str], month: int
 ) -> None:
     times = ["07:59", "08:00", "12:00", "20:59", "21:00", "23:00"]
     expected = [True, False, False, False, True, True]
-    assert closed(GATE | tags, times, month=month) == expected
+    assert closed(rules, GATE | tags, times, month=month) == expected
 
 
 @pytest.mark.parametrize(
@@ -85,16 +87,18 @@ def test_every_way_of_tagging_open_from_8_to_21_closes_the_gate_at_night(
     ],
 )
 def test_whether_a_gate_is_closed_depends_on_sun_season_weekday_and_access_tags(
-    tags: dict[str, str], at: str, weekday: int, month: int, expected: bool
+    rules: Rules, tags: dict[str, str], at: str, weekday: int, month: int, expected: bool
 ) -> None:
-    assert closed(GATE | tags, [at], weekday, month) == [expected]
+    assert closed(rules, GATE | tags, [at], weekday, month) == [expected]
 
 
 @pytest.mark.parametrize(
     "condition", ["winter", "wet", "snow", "weight>3.5", "(05:00-06:00 AND wet)"]
 )
-def test_conditions_that_are_not_hours_are_left_out_and_counted(condition: str) -> None:
-    hours = Hours(LONDON)
+def test_conditions_that_are_not_hours_are_left_out_and_counted(
+    rules: Rules, condition: str
+) -> None:
+    hours = Hours(LONDON, rules)
     tags = {**GATE, "access:conditional": f"no @ {condition}"}
     assert hours.closed(tags, walkable.closes) == {}
     assert len(hours.left_out) == 1
@@ -113,7 +117,9 @@ def test_conditions_that_are_not_hours_are_left_out_and_counted(condition: str) 
         "2027 Mar 09 08:00-2027 Mar 13 17:00",
     ],
 )
-def test_works_close_a_gate_on_their_days_only(dates: str) -> None:
-    found = Hours(LONDON).closed(GATE | {"access:conditional": f"no @ ({dates})"}, walkable.closes)
+def test_works_close_a_gate_on_their_days_only(rules: Rules, dates: str) -> None:
+    found = Hours(LONDON, rules).closed(
+        GATE | {"access:conditional": f"no @ ({dates})"}, walkable.closes
+    )
     begin = (date(2027, 3, 9) - date(1970, 1, 1)).days * 1440
     assert found == {3: [(begin, begin + 5 * 1440)]}

@@ -6,6 +6,7 @@ import pytest
 
 from ops.loading.streets.hazards import CAR_TUNNEL, DEEP_FORD, EXPRESSWAY, hazard, speed_kmh
 from ops.loading.streets.walkable import level
+from ops.loading.tag_rules import Rules
 
 
 def tags(text):
@@ -44,8 +45,8 @@ def tags(text):
         ("highway=path|ford=stepping_stones|depth=1", 10, None),
     ],
 )
-def test_dangerous_ways_are_recognised_by_their_tags(text, length_m, reason):
-    assert hazard(tags(text), lambda: length_m) == reason
+def test_dangerous_ways_are_recognised_by_their_tags(rules: Rules, text, length_m, reason):
+    assert hazard(tags(text), rules, lambda: length_m) == reason
 
 
 @pytest.mark.parametrize(
@@ -67,8 +68,8 @@ def test_dangerous_ways_are_recognised_by_their_tags(text, length_m, reason):
         ("source:maxspeed=survey 2019", 0),
     ],
 )
-def test_the_speed_is_read_however_the_map_gives_it(text, kmh):
-    assert round(speed_kmh(tags(text))) == kmh
+def test_the_speed_is_read_however_the_map_gives_it(rules: Rules, text, kmh):
+    assert round(speed_kmh(tags(text), rules)) == kmh
 
 
 @pytest.mark.parametrize(

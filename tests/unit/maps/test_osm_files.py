@@ -10,6 +10,7 @@ from osmium.osm.mutable import Node, Way
 
 from ops.loading import osm_files
 from ops.loading.streets.network import Streets, cut, read
+from ops.loading.tag_rules import Rules
 from ops.shared.errors import OperatorError
 from tests.support.osm_text import node, saved_as, way, write_text
 
@@ -19,8 +20,8 @@ NODES = [node(number, *place) for number, place in CORNERS.items()]
 WAYS = [way(11, [1, 2, 3], FOOTWAY), way(12, [2, 4], FOOTWAY)]
 
 
-def streets(path: Path) -> Streets:
-    return cut(read(path))
+def streets(rules: Rules, path: Path) -> Streets:
+    return cut(read(path, rules), rules)
 
 
 @pytest.fixture
@@ -31,32 +32,32 @@ def text(tmp_path: Path) -> Path:
 @pytest.mark.parametrize("name", ["town.pbf", "town.osm", "town.osm.gz", "town", "town.txt"])
 @pytest.mark.parametrize("kind", ["osm", "osm.gz", "osm.bz2", "pbf"])
 def test_the_format_is_detected_from_the_content(
-    text: Path, tmp_path: Path, name: str, kind: str
+    rules: Rules, text: Path, tmp_path: Path, name: str, kind: str
 ) -> None:
     folder = tmp_path / "saved"
     folder.mkdir()
-    assert len(streets(saved_as(text, folder / name, kind)).first) == 3
+    assert len(streets(rules, saved_as(text, folder / name, kind)).first) == 3
 
 
-def test_o5m_is_read_unless_it_is_truncated(tmp_path: Path) -> None:
+def test_o5m_is_read_unless_it_is_truncated(rules: Rules, tmp_path: Path) -> None:
     """The bytes are two nodes and a footway, encoded by hand from the o5m specification."""
     nodes = "100b0200809ac94680dde0a003 10060200a09c0100"
     footway = "11160e0002020200" + b"highway\0footway\0".hex()
     content = bytes.fromhex(f"ffe0046f356d32 ff {nodes} ff {footway} fe")
     path = tmp_path / "town.o5m"
     path.write_bytes(content)
-    assert streets(path).length_m.tolist() == pytest.approx([80.6], abs=0.1)
+    assert streets(rules, path).length_m.tolist() == pytest.approx([80.6], abs=0.1)
     path.write_bytes(content[:-25])
     with pytest.raises(OperatorError, match="not a whole OSM file"):
-        read(path)
+        read(path, rules)
 
 
-def test_ways_may_come_before_their_nodes(tmp_path: Path) -> None:
+def test_ways_may_come_before_their_nodes(rules: Rules, tmp_path: Path) -> None:
     path = write_text(tmp_path / "town.osm", *WAYS, *reversed(NODES))
-    assert len(streets(path).first) == 3
+    assert len(streets(rules, path).first) == 3
 
 
-def test_node_locations_that_are_stored_in_the_ways_are_read(tmp_path: Path) -> None:
+def test_node_locations_that_are_stored_in_the_ways_are_read(rules: Rules, tmp_path: Path) -> None:
     """`osmium add-locations-to-ways` and Overpass write such files, which have no nodes."""
     path = tmp_path / "town.osm.pbf"
     kind = osmium.io.File(str(path), "pbf,locations_on_ways=true")
@@ -68,37 +69,41 @@ def test_node_locations_that_are_stored_in_the_ways_are_read(tmp_path: Path) -> 
             if not entity.is_node():
                 writer.add(entity)
     assert not list(osmium.FileProcessor(str(path), nodes))
-    assert len(streets(path).first) == 3
+    assert len(streets(rules, path).first) == 3
 
 
-def test_nodes_and_ways_with_negative_ids_are_read(tmp_path: Path) -> None:
+def test_nodes_and_ways_with_negative_ids_are_read(rules: Rules, tmp_path: Path) -> None:
     """JOSM numbers new nodes and ways from -1 down."""
     drawn = [node(-5, 7.402, 43.701), way(-6, [3, -5, 4], FOOTWAY)]
     path = write_text(tmp_path / "town.osm", *drawn, *NODES, *WAYS)
-    found = streets(path)
+    found = streets(rules, path)
     assert len(found.first) == 4
     assert found.length_m.sum() == pytest.approx(2 * 80.6 + 111.1 + 80.6 + 111.1, abs=0.5)
 
 
-def test_concatenated_extracts_yield_only_the_newest_version_of_each_way(tmp_path: Path) -> None:
+def test_concatenated_extracts_yield_only_the_newest_version_of_each_way(
+    rules: Rules, tmp_path: Path
+) -> None:
     newer = way(12, [2, 4], {"highway": "footway", "foot": "no"}, version=2)
     path = write_text(tmp_path / "town.osm", *NODES, *WAYS, *NODES, WAYS[0], newer)
-    found = streets(path)
+    found = streets(rules, path)
     assert [way.osm_way_id for way in found.ways] == [11]
     assert len(found.first) == 1
 
 
-def test_streets_connect_across_the_date_line(tmp_path: Path) -> None:
+def test_streets_connect_across_the_date_line(rules: Rules, tmp_path: Path) -> None:
     """OSM splits ways at the date line, with one node at 180 degrees and another at -180."""
     nodes = [node(1, 179.999, -16.8), node(2, 180, -16.8), node(3, -180, -16.8)]
     nodes += [node(4, -179.999, -16.8)]
     ways = [way(1, [1, 2], FOOTWAY), way(2, [3, 4], FOOTWAY)]
-    found = streets(write_text(tmp_path / "village.osm", *nodes, *ways))
+    found = streets(rules, write_text(tmp_path / "village.osm", *nodes, *ways))
     assert set(found.component.tolist()) == {1}
     assert found.length_m.tolist() == pytest.approx([106.6, 106.6], abs=0.1)
 
 
-def test_a_history_file_is_refused_with_the_command_that_converts_it(tmp_path: Path) -> None:
+def test_a_history_file_is_refused_with_the_command_that_converts_it(
+    rules: Rules, tmp_path: Path
+) -> None:
     path = tmp_path / "town.osh.pbf"
     with osmium.SimpleWriter(osmium.io.File(str(path), "osh.pbf")) as writer:
         for number, place in CORNERS.items():
@@ -107,7 +112,7 @@ def test_a_history_file_is_refused_with_the_command_that_converts_it(tmp_path: P
         writer.add_way(Way(id=1, version=2, visible=False))
     for name in ("town.osh.pbf", "town.osm.pbf"):
         with pytest.raises(OperatorError, match="osmium time-filter"):
-            read(path.rename(tmp_path / name))
+            read(path.rename(tmp_path / name), rules)
         path = tmp_path / name
 
 
@@ -129,17 +134,17 @@ def test_a_history_file_is_refused_with_the_command_that_converts_it(tmp_path: P
     ],
 )
 def test_unusable_files_are_refused_with_a_one_line_reason(
-    tmp_path: Path, content: bytes, words: str
+    rules: Rules, tmp_path: Path, content: bytes, words: str
 ) -> None:
     path = tmp_path / "town.osm.pbf"
     path.write_bytes(content)
     with pytest.raises(OperatorError, match=words) as error:
-        read(path)
+        read(path, rules)
     assert "\n" not in str(error.value)
 
 
 def test_a_country_sized_file_is_refused_after_reading_only_its_first_nodes(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    rules: Rules, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The file has no ways, so the error would be different if the importer read the whole file
     before refusing it.
@@ -149,4 +154,4 @@ def test_a_country_sized_file_is_refused_after_reading_only_its_first_nodes(
     monkeypatch.setattr(osm_files, "_QUICK_BYTES", 1000)
     monkeypatch.setattr(osm_files, "_SAMPLED_NODES", 1000)
     with pytest.raises(OperatorError, match="osmium extract"):
-        read(path)
+        read(path, rules)

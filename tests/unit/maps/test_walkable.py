@@ -12,6 +12,7 @@ from ops.loading.streets.walkable import (
     is_lit,
     refusal,
 )
+from ops.loading.tag_rules import Rules
 
 
 @pytest.mark.parametrize(
@@ -53,8 +54,8 @@ from ops.loading.streets.walkable import (
         ("railway=rail", NOT_FOR_WALKERS),
     ],
 )
-def test_an_unwalkable_way_gets_its_reason(tags: str, reason: str | None) -> None:
-    assert refusal(parsed(tags)) == reason
+def test_an_unwalkable_way_gets_its_reason(rules: Rules, tags: str, reason: str | None) -> None:
+    assert refusal(parsed(tags), rules) == reason
 
 
 @pytest.mark.parametrize(
@@ -73,8 +74,8 @@ def test_an_unwalkable_way_gets_its_reason(tags: str, reason: str | None) -> Non
         ("highway=path foot:forward=no", -1),
     ],
 )
-def test_the_walking_direction_is_read_from_tags(tags: str, expected: int) -> None:
-    assert direction(parsed(tags)) == expected
+def test_the_walking_direction_is_read_from_tags(rules: Rules, tags: str, expected: int) -> None:
+    assert direction(parsed(tags), rules) == expected
 
 
 @pytest.mark.parametrize(
@@ -95,16 +96,18 @@ def test_the_walking_direction_is_read_from_tags(tags: str, expected: int) -> No
         ("barrier=bollard locked=yes", False),
     ],
 )
-def test_tags_decide_whether_a_barrier_blocks_the_way(tags: str, expected: bool) -> None:
-    assert closes(parsed(tags)) is expected
+def test_tags_decide_whether_a_barrier_blocks_the_way(
+    rules: Rules, tags: str, expected: bool
+) -> None:
+    assert closes(parsed(tags), rules) is expected
 
 
 @pytest.mark.parametrize(
     ("tags", "lit"), [("lit=yes", True), ("lit=24/7", True), ("lit=no", False)]
 )
-def test_lighting_is_read_from_tags_or_unknown(tags: str, lit: bool) -> None:
-    assert is_lit(parsed(tags)) is lit
-    assert is_lit({}) is None
+def test_lighting_is_read_from_tags_or_unknown(rules: Rules, tags: str, lit: bool) -> None:
+    assert is_lit(parsed(tags), rules) is lit
+    assert is_lit({}, rules) is None
 
 
 def parsed(tags: str) -> dict[str, str]:

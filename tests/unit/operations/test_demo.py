@@ -17,6 +17,7 @@ from ops.loading.demo import command as demo
 from ops.loading.demo.city import draw
 from ops.loading.streets.network import Streets, Ways, cut, read
 from ops.loading.streets.walkable import NOT_FOR_WALKERS
+from ops.loading.tag_rules import Rules
 from ops.shared.errors import OperatorError
 from tests.fixtures import vonage
 
@@ -37,13 +38,13 @@ def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def ways(directory: Path) -> Ways:
-    return read(directory / demo.STREETS)
+def ways(rules: Rules, directory: Path) -> Ways:
+    return read(directory / demo.STREETS, rules)
 
 
 @pytest.fixture(scope="module")
-def streets(ways: Ways) -> Streets:
-    return cut(ways)
+def streets(rules: Rules, ways: Ways) -> Streets:
+    return cut(ways, rules)
 
 
 def digests(directory: Path) -> dict[str, str]:

@@ -1,0 +1,176 @@
+create table if not exists core.meanings (
+    meaning text primary key,
+    only_key text,
+    description text not null
+);
+comment on table core.meanings is 'The meanings that the import of a map knows. core.tag_meanings assigns them to OSM tags.';
+comment on column core.meanings.only_key is 'The key that all tags with this meaning must have; null if any key will do.';
+
+insert into core.meanings (meaning, only_key, description)
+values
+('walkable', 'highway', 'People may walk on this kind of way unless a tag forbids it.'),
+('walkable_if_allowed', 'highway', 'People may walk on it only if a tag or core.walking_defaults says so.'),
+('path', 'highway', 'The way is no street, so it closes with the park around it.'),
+('through_road', 'highway', 'The road never counts as part of an estate because of what leads to it.'),
+('allowed', 'access', 'Walkers may pass. The value also counts for the key foot, and in conditional tags.'),
+('private', 'access', 'Only residents and their guests may pass. This overrides "allowed".'),
+('forbidden', 'access', 'No walker may pass. This overrides "allowed" and "private".'),
+('motor_road', null, 'The road is closed to walkers unless its foot tag allows them.'),
+('not_in_use', null, 'The way is left out, because it is not built yet or no longer in use.'),
+('dangerous', null, 'The way is left out as dangerous.'),
+('hard_trail', null, 'A path is left out as too hard.'),
+('easy_trail', null, 'A path is left out as too hard if it has this key with a value that is not listed.'),
+('expressway', null, 'The road is left out unless it has a sidewalk.'),
+('trunk_road', null, 'Without a sidewalk, the road is left out in a tunnel, or if it is divided and fast.'),
+('busy_road', null, 'Without a sidewalk, the road is left out in all but the shortest two-way tunnels.'),
+('sidewalk', 'sidewalk', 'The street has a sidewalk. The value also counts for sidewalk:left, :right and :both.'),
+('no_sidewalk', 'sidewalk', 'The street has no sidewalk.'),
+('unlit', 'lit', 'The way has no working lamps.'),
+('wall', 'barrier', 'The barrier stops walkers unless a tag allows them.'),
+('gate', 'barrier', 'The barrier stops walkers if it is locked. Other locked barriers stop only cars.'),
+('emergency_exit', null, 'The door is no way through.'),
+('business', null, 'The opening hours on a way belong to a business, such as a market, and not to the way.'),
+('park', null, 'The area passes its hours on to its paths, even without a fence.'),
+('enclosed', null, 'The area can be locked, even if the map shows no fence.'),
+('mall', null, 'The building passes its hours on to the ways in it.'),
+('place_of_help', null, 'The grounds never close, because a walker who needs help must reach the door.'),
+('obstacle', null, 'Walks across a square go round this area, as they go round buildings.'),
+('open_building', 'building', 'Walks across a square may pass under this building.'),
+('no_entrance', 'entrance', 'A walk to a place never ends at this kind of door.'),
+('closed_entrance', 'access', 'A walk to a place never ends at a door with this value of access or foot.'),
+('public_entrance', 'access', 'A door or gate with this value of access or foot is for all visitors.'),
+('fence', 'barrier', 'The line separates a place from the street behind it.'),
+('gap_in_fence', 'barrier', 'The node leads through such a line, unless it is locked or private.'),
+('woods', null, 'Ways in this area may be isolated, with the reason "woods".'),
+('cemetery', null, 'Ways in this area may be isolated, with the reason "cemetery".'),
+('parkland', null, 'Ways in this area may be isolated, with the reason "park".'),
+('industrial', null, 'Ways in this area may be isolated, with the reason "industrial".'),
+('staffed', null, 'The place has staff and customers, as a shop has.'),
+('empty_at_night', 'building', 'The building is no sign that people are nearby.'),
+('public_road', 'highway', 'A path beside this road may be its sidewalk, even if the road is closed to walkers.')
+on conflict (meaning) do update set only_key = excluded.only_key, description = excluded.description;
+
+create table if not exists core.tag_meanings (
+    meaning text not null references core.meanings on delete cascade,
+    key text not null,
+    value text not null,
+    primary key (meaning, key, value)
+);
+comment on table core.tag_meanings is 'What each OSM tag means to the import of a map. A DBA may insert, update and delete rows, and migrations keep those changes.';
+comment on column core.tag_meanings.value is 'The tag''s value. If the meaning has no only_key, "*" stands for any value.';
+
+create table if not exists core.installed_tag_meanings (
+    meaning text not null references core.meanings on delete cascade,
+    key text not null,
+    value text not null,
+    primary key (meaning, key, value)
+);
+comment on table core.installed_tag_meanings is 'The rows of core.tag_meanings as the release has them. A migration applies only its differences from these rows, so it keeps what a DBA has changed.';
+
+with lists (meaning, key, list) as (
+    values
+    ('walkable', 'highway', 'trunk trunk_link primary primary_link secondary secondary_link tertiary tertiary_link'),
+    ('walkable', 'highway', 'unclassified residential living_street road service track'),
+    ('walkable', 'highway', 'pedestrian footway path steps corridor platform crossing elevator'),
+    ('walkable_if_allowed', 'highway', 'cycleway bridleway'),
+    ('path', 'highway', 'footway path pedestrian steps track cycleway bridleway corridor'),
+    ('through_road', 'highway', 'trunk primary secondary tertiary'),
+    ('allowed', 'access', 'yes designated permissive destination official customers'),
+    ('private', 'access', 'private residents permit'),
+    ('forbidden', 'access', 'no use_sidepath military restricted emergency agricultural forestry delivery'),
+    ('motor_road', 'motorroad', 'yes'),
+    ('not_in_use', 'disused', 'yes'),
+    ('not_in_use', 'abandoned', 'yes'),
+    ('not_in_use', 'construction', 'yes'),
+    ('not_in_use', 'proposed', 'yes'),
+    ('dangerous', 'tidal', 'yes'),
+    ('hard_trail', 'via_ferrata_scale', '*'),
+    -- These grades are easy enough for a walk home in the dark. Valhalla also rejects harder ones by default.
+    ('easy_trail', 'sac_scale', 'hiking strolling'),
+    ('easy_trail', 'trail_visibility', 'excellent good intermediate'),
+    ('expressway', 'expressway', 'yes'),
+    ('trunk_road', 'highway', 'trunk trunk_link'),
+    ('busy_road', 'highway', 'primary primary_link secondary secondary_link tertiary_link'),
+    ('sidewalk', 'sidewalk', 'yes both left right'),
+    ('no_sidewalk', 'sidewalk', 'no none'),
+    ('unlit', 'lit', 'no disused'),
+    ('wall', 'barrier', 'wall city_wall retaining_wall fence hedge'),
+    ('gate', 'barrier', 'gate kissing_gate hampshire_gate wicket_gate sliding_gate door entrance'),
+    ('gate', 'barrier', 'turnstile full-height_turnstile security_control'),
+    ('emergency_exit', 'entrance', 'emergency'),
+    ('emergency_exit', 'exit', 'emergency'),
+    ('emergency_exit', 'door', 'emergency'),
+    ('business', 'amenity', '*'),
+    ('business', 'shop', '*'),
+    ('business', 'office', '*'),
+    ('business', 'craft', '*'),
+    ('business', 'tourism', '*'),
+    ('business', 'healthcare', '*'),
+    ('business', 'barrier', 'toll_booth'),
+    ('park', 'leisure', 'park garden nature_reserve recreation_ground common playground dog_park'),
+    ('park', 'landuse', 'cemetery recreation_ground village_green allotments'),
+    ('park', 'amenity', 'grave_yard'),
+    ('enclosed', 'tourism', 'zoo theme_park aquarium'),
+    ('enclosed', 'leisure', 'water_park stadium miniature_golf'),
+    ('mall', 'shop', 'mall'),
+    ('mall', 'amenity', 'marketplace'),
+    ('place_of_help', 'amenity', 'hospital police fire_station'),
+    ('obstacle', 'natural', 'water'),
+    ('obstacle', 'amenity', 'fountain'),
+    ('obstacle', 'landuse', 'construction'),
+    ('open_building', 'building', 'no roof carport bridge'),
+    ('no_entrance', 'entrance', 'no exit emergency service garage parking cellar basement'),
+    ('closed_entrance', 'access', 'no delivery emergency'),
+    ('public_entrance', 'access', 'yes permissive designated destination customers'),
+    ('fence', 'barrier', 'wall city_wall retaining_wall fence hedge ditch'),
+    ('gap_in_fence', 'barrier', 'gate entrance kissing_gate wicket_gate swing_gate lift_gate stile'),
+    ('woods', 'natural', 'wood scrub heath wetland'),
+    ('woods', 'landuse', 'forest'),
+    ('woods', 'leisure', 'nature_reserve'),
+    ('cemetery', 'landuse', 'cemetery'),
+    ('cemetery', 'amenity', 'grave_yard'),
+    ('parkland', 'leisure', 'park garden recreation_ground common golf_course'),
+    ('parkland', 'landuse', 'recreation_ground allotments'),
+    ('industrial', 'landuse', 'industrial port brownfield quarry landfill'),
+    ('staffed', 'amenity', 'bar pub restaurant cafe fast_food nightclub cinema theatre pharmacy police hospital fuel'),
+    ('staffed', 'tourism', 'hotel hostel'),
+    ('empty_at_night', 'building', 'no industrial warehouse garage garages carport parking shed hut roof ruins hangar'),
+    ('empty_at_night', 'building', 'barn greenhouse service construction storage_tank toilets kiosk chapel mausoleum'),
+    ('public_road', 'highway', 'trunk primary secondary tertiary unclassified residential living_street'),
+    ('public_road', 'highway', 'primary_link secondary_link tertiary_link busway')
+),
+
+released as (
+    select
+        l.meaning,
+        l.key,
+        string_to_table(l.list, ' ') as value
+    from lists as l
+),
+
+withdrawn as (
+    delete from core.installed_tag_meanings as i
+    where
+        not exists (
+            select from released as r
+            where (r.meaning, r.key, r.value) = (i.meaning, i.key, i.value)
+        )
+    returning i.meaning, i.key, i.value
+),
+
+removed as (
+    delete from core.tag_meanings as t
+    using withdrawn as w
+    where (t.meaning, t.key, t.value) = (w.meaning, w.key, w.value)
+),
+
+added as (
+    insert into core.installed_tag_meanings (meaning, key, value)
+    select * from released
+    on conflict do nothing
+    returning meaning, key, value
+)
+
+insert into core.tag_meanings (meaning, key, value)
+select * from added
+on conflict do nothing;

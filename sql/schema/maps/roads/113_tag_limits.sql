@@ -1,0 +1,35 @@
+create table if not exists core.tag_limits (
+    name text primary key,
+    amount float8 not null check (amount >= 0 and amount < 'infinity'),
+    description text not null
+);
+comment on table core.tag_limits is 'The thresholds with which the import of a map judges ways. A DBA may update an amount, and migrations keep it.';
+comment on column core.tag_limits.name is 'What is limited. The name ends in the unit.';
+
+insert into core.tag_limits (name, amount, description)
+values
+('deepest_ford_m', 0.2, 'A deeper ford is left out.'),
+('longest_underpass_m', 150, 'A longer car tunnel needs a mapped sidewalk. Most shorter ones have an unmapped one.'),
+('longest_busy_underpass_m', 50, 'A longer tunnel of a busy road needs a mapped sidewalk.'),
+('expressway_kmh', 80, 'From this speed limit on, a divided trunk road needs a mapped sidewalk.'),
+('wide_road_lanes', 4, 'A road with this many lanes is wide, and counts as divided.'),
+('wide_road_kmh', 60, 'This speed is assumed for a wide road without a sidewalk and without a speed limit.'),
+('largest_estate_m', 10000, 'Streets behind a private way that are longer in total are a district, not an estate.'),
+('indoor_opening_hour', 6, 'An indoor passage without tagged hours opens at this full hour.'),
+('indoor_closing_hour', 22, 'An indoor passage without tagged hours closes at this full hour.')
+on conflict (name) do update set description = excluded.description;
+
+create table if not exists core.implied_speeds (
+    word text primary key,
+    speed_kmh float8 not null check (speed_kmh between 0 and 999)
+);
+comment on table core.implied_speeds is 'The speed limits that maps give as words, as in maxspeed=DE:rural. A DBA may change the rows, because migrations fill only an empty table.';
+
+-- Rural limits differ between countries, but nearly all are 80 km/h or more.
+insert into core.implied_speeds (word, speed_kmh)
+select s.* from (
+    values
+    ('rural', 80), ('trunk', 80), ('motorroad', 80), ('expressway', 80),
+    ('national', 97), ('nsl_single', 97), ('nsl_dual', 113), ('none', 130)
+) as s (word, speed_kmh)
+where not exists (select from core.implied_speeds);
