@@ -46,7 +46,9 @@ BARE_TABLE = """
         source bigint, target bigint, highway text, name text, is_lit boolean,
         walkable_direction smallint, length_m float8, is_connected boolean, component integer,
         geom geometry, level smallint, has_sidewalk boolean, is_sidewalk boolean,
-        speed_kmh real, privacy text, estate integer, is_threshold boolean)
+        speed_kmh real, privacy text, estate integer, is_threshold boolean,
+        is_for_customers boolean, step_barrier text, is_step_free_known boolean,
+        has_separate_sidewalk boolean, conveyance text, lift_ends smallint, floor real)
 """
 
 

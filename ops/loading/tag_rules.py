@@ -16,6 +16,7 @@ _QUERIES = (
     "select meaning, key, value from core.tag_meanings",
     "select name, amount from core.tag_limits",
     "select word, speed_kmh from core.implied_speeds",
+    "select season, array[first_month, last_month] from core.seasons",
     "select country, highway from core.walking_defaults",
 )
 
@@ -49,6 +50,10 @@ class Rules:
     allowed: Values
     private: Values
     forbidden: Values
+    customers: TagSet
+    fee: TagSet
+    right_of_way: TagSet
+    winter_only: TagSet
     motor_road: TagSet
     not_in_use: TagSet
     dangerous: TagSet
@@ -59,6 +64,7 @@ class Rules:
     busy_road: TagSet
     sidewalk: Values
     no_sidewalk: Values
+    separate_sidewalk: TagSet
     unlit: Values
     wall: Values
     gate: Values
@@ -66,10 +72,26 @@ class Rules:
     business: TagSet
     park: TagSet
     enclosed: TagSet
+    grounds: TagSet
+    private_grounds: TagSet
+    for_vehicles: TagSet
     mall: TagSet
     place_of_help: TagSet
     obstacle: TagSet
     open_building: Values
+    lift: TagSet
+    conveyor: TagSet
+    steps: TagSet
+    wheelchair_ramp: TagSet
+    stile: TagSet
+    ladder: TagSet
+    raised_kerb: TagSet
+    low_kerb: TagSet
+    narrow: TagSet
+    unfit_for_wheels: TagSet
+    fit_for_wheels: TagSet
+    smooth: TagSet
+    doubtful_for_wheels: TagSet
     no_entrance: Values
     closed_entrance: Values
     public_entrance: Values
@@ -84,6 +106,7 @@ class Rules:
     public_road: Values
 
     deepest_ford_m: float
+    highest_kerb_m: float
     longest_underpass_m: float
     longest_busy_underpass_m: float
     expressway_kmh: float
@@ -94,6 +117,10 @@ class Rules:
     indoor_closing_hour: float
 
     implied_kmh: Mapping[str, float]
+    seasons: Mapping[str, list[int]]
+    """The first and the last month of each season, north of the equator."""
+    keys: set[str]
+    """The keys of all tags that have a meaning."""
     digest: str
     """Changes with any row, so that the next import reads even an unchanged file again."""
 
@@ -101,10 +128,11 @@ class Rules:
 def read_rules(connection: psycopg.Connection) -> Rules:
     """Read the rules. Raises OperatorError if a row could have no effect, or is missing."""
     tables = [sorted(connection.execute(query)) for query in _QUERIES]
-    tags, limits, speeds, _ = tables
+    tags, limits, speeds, seasons, _ = tables
     only_keys = connection.execute("select meaning, only_key from core.meanings").fetchall()
     found = _meanings(tags, dict(only_keys)) | dict(limits)
-    found["implied_kmh"] = dict(speeds)
+    found["implied_kmh"], found["seasons"] = dict(speeds), dict(seasons)
+    found["keys"] = {key for _, key, _ in tags}
     found["digest"] = hashlib.sha256(repr(tables).encode()).hexdigest()
     names = {field.name for field in fields(Rules)}
     if missing := names - found.keys():

@@ -51,11 +51,13 @@ def _gates(streets: Streets) -> Iterator[tuple[None, int, TimedTags, Test]]:
 
 
 def _ways(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Test]]:
-    has_hours = np.array([way.hours is not None for way in streets.ways])
+    has_hours = np.array([bool(way.hours or way.season) for way in streets.ways])
     for edge in np.flatnonzero(has_hours[streets.way]).tolist():
         way = streets.ways[streets.way[edge]]
         if way.hours:
             yield edge, None, way.hours, _refuses_residents if way.is_private else _refuses
+        if way.season:
+            yield edge, None, way.season, walkable.forbids
 
 
 def _refuses_residents(tags: Tags, rules: Rules) -> bool:
@@ -72,7 +74,7 @@ def _parks(streets: Streets, rules: Rules) -> Iterator[tuple[int, None, TimedTag
     A path is in the grounds if its midpoint is. Enclosed grounds also close their service roads,
     and the ways on the ground that lead through them with another part.
     """
-    if not streets.parks:
+    if not any(each.entry.hours for each in streets.grounds):
         return
     may_close = np.array([_closes_with_grounds(way, rules) for way in streets.ways])
     edges = np.flatnonzero(may_close[streets.way])
@@ -81,7 +83,9 @@ def _parks(streets: Streets, rules: Rules) -> Iterator[tuple[int, None, TimedTag
     lon, lat = places.T
     reach = streets.length_m[edges] / (110_000 * np.cos(np.radians(lat)))
     left, bottom, right, top = lon - reach, lat - reach, lon + reach, lat + reach
-    for hours, area, is_enclosed in streets.parks:
+    for (hours, _), area, is_enclosed in streets.grounds:
+        if not hours:
+            continue
         west, south, east, north = area.bounds
         near = np.flatnonzero((left <= east) & (right >= west) & (bottom <= north) & (top >= south))
         ways = {edge: streets.ways[streets.way[edge]] for edge in edges[near].tolist()}

@@ -7,51 +7,92 @@ who live along the edge to leave by its nearer end.
 """
 
 from collections.abc import Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
+from numpy.typing import ArrayLike, NDArray
 
-from ops.loading.streets.arrays import Flags, Floats, Integers, components, segment_metres
+from ops.loading.streets.arrays import Flags, Floats, Integers, components
+from ops.loading.streets.edges import Edges, split
 from ops.loading.streets.features import Way
 from ops.loading.tag_rules import Rules
 
-_THRESHOLD_M = 0.5
-
-
-class Edges(NamedTuple):
-    """Edge e joins the two vertices `ends[e]`, which lie at the indexes `spans[e]` of `lonlat`."""
-
-    way: Integers
-    spans: Integers
-    ends: Integers
-    lonlat: Floats
-
-    def length_m(self) -> Floats:
-        """Return the length of each edge on the spheroid."""
-        walked = np.concatenate(([0.0], np.cumsum(segment_metres(self.lonlat))))
-        return walked[self.spans[:, 1]] - walked[self.spans[:, 0]]
-
 
 class Access(NamedTuple):
-    """For each edge, its estate (0 if none), and whether it is a threshold or a private gate."""
+    """For each edge, its estate (0 if none), and the flags that core.road_edges describes."""
 
     estate: NDArray[np.int32]
     is_threshold: Flags
     is_gate: Flags
+    is_private: Flags
+    is_for_customers: Flags
 
 
-def find(edges: Edges, ways: Sequence[Way], at_gate: Flags, rules: Rules) -> tuple[Edges, Access]:
-    """Cut thresholds and gates off the edges, and drop private ways that no public way leads to.
+class Reserved(NamedTuple):
+    """What only one group may pass: a flag for each edge, and one for the gate at each end."""
 
-    `at_gate` says for both ends of each edge whether a private gate or door is there.
+    ways: Flags
+    gates: Flags
+
+
+class _Layout(NamedTuple):
+    """Whether each edge lies outside all estates, and the estate and the flags of each end."""
+
+    is_open: Flags
+    zone: NDArray[np.int32]
+    is_threshold: Flags
+    is_gate: Flags
+
+
+def find(
+    edges: Edges, ways: Sequence[Way], residents: Reserved, customers: Reserved, rules: Rules
+) -> tuple[Edges, Access]:
+    """Cut thresholds and gates off the edges, and drop private ways that nothing leads to."""
+    either = Reserved(residents.ways | customers.ways, residents.gates | customers.gates)
+    if not either.ways.any() and not either.gates.any():
+        return edges, Access(np.zeros(len(edges.way), np.int32), *[either.ways] * 4)
+    island = _parts(edges.ends, np.ones_like(either.ways), np.zeros_like(either.gates))[:, 0]
+    is_through = np.array([way.highway in rules.through_road for way in ways], bool)[edges.way]
+    size = edges.length_m() + rules.largest_estate_m * is_through
+    outer = _layout(edges.ends, either, island, size, rules)
+    # What is for residents keeps its own thresholds. Otherwise a zoo's staff gate would cost a
+    # visitor no more than its entrance.
+    inner = _layout(edges.ends, residents, island, size, rules)
+    is_threshold, is_gate = outer.is_threshold | inner.is_threshold, outer.is_gate | inner.is_gate
+    # Only a way's own tags drop it, so that people can walk within grounds that have no way in.
+    is_ordinary = np.array([not way.is_private for way in ways], bool)[edges.way]
+    is_reached = (np.bincount(island, is_ordinary) > 0)[island]
+    is_kept = np.insert(is_threshold | is_gate, 1, is_reached, axis=1)
+
+    def of_pieces(at_ends: NDArray[Any], between: ArrayLike = False) -> NDArray[Any]:
+        return np.insert(at_ends, 1, between, axis=1)[is_kept]
+
+    estate = of_pieces(outer.zone, np.where(outer.is_open, 0, outer.zone[:, 0]))
+    whole = np.nonzero(is_kept)[0]
+    return split(edges, is_kept), Access(
+        estate,
+        of_pieces(is_threshold),
+        of_pieces(is_gate),
+        either.ways[whole],
+        (estate > 0) & inner.is_open[whole] & ~of_pieces(residents.gates),
+    )
+
+
+def _layout(
+    ends: Integers, reserved: Reserved, island: NDArray[np.int32], size: Floats, rules: Rules
+) -> _Layout:
+    """Find the estates behind what is reserved. `island` is each edge's connected component.
+
+    Streets behind a private way that are very long in total, or include a through road, are a
+    district of their own. The private ways within it are then no short cuts either.
     """
-    ends = edges.ends
-    is_private = np.array([way.is_private for way in ways], bool)[edges.way]
-    at_gate = at_gate & (np.bincount(ends.ravel()) > 1)[ends]
-    if not is_private.any() and not at_gate.any():
-        return edges, Access(np.zeros(len(ends), np.int32), is_private, is_private)
-    is_open, is_reached = _open_edges(edges, ways, is_private, at_gate, rules)
+    at_gate = reserved.gates & (np.bincount(ends.ravel()) > 1)[ends]
+    part = _parts(ends, ~reserved.ways, at_gate)[:, 0]
+    total = np.bincount(part, size * ~reserved.ways)[part]
+    largest = np.zeros(island.max() + 1)
+    np.maximum.at(largest, island, total)
+    is_open = ~reserved.ways & (total >= np.minimum(largest, rules.largest_estate_m)[island])
+
     at_open = _meets(ends, is_open[:, None] & ~at_gate)
     is_mouth = np.where(is_open[:, None], at_gate, at_open)
     zone = _parts(ends, ~is_open, at_open & is_mouth) + 1
@@ -59,34 +100,8 @@ def find(edges: Edges, ways: Sequence[Way], at_gate: Flags, rules: Rules) -> tup
     leads_on = (np.bincount(zone[is_mouth], minlength=zone.max() + 1) > 1)[zone]
     is_threshold = is_mouth & (leads_on | at_open & is_open[:, None])
     # The directions need not name a gate if they name the private way behind it.
-    is_gate = is_mouth & at_gate & ~_meets(ends, is_private)
-    is_kept = np.insert(is_threshold | is_gate, 1, is_reached, axis=1)
-    return _split(edges, is_kept), Access(
-        np.insert(zone, 1, np.where(is_open, 0, zone[:, 0]), axis=1)[is_kept],
-        np.insert(is_threshold, 1, False, axis=1)[is_kept],
-        np.insert(is_gate, 1, False, axis=1)[is_kept],
-    )
-
-
-def _open_edges(
-    edges: Edges, ways: Sequence[Way], is_private: Flags, at_gate: Flags, rules: Rules
-) -> tuple[Flags, Flags]:
-    """Return which edges lie outside all estates, and which are connected to such an edge.
-
-    Streets behind a private way that are very long in total, or include a through road, are a
-    district of their own. The private ways within it are then no short cuts either.
-    """
-    whole = _parts(edges.ends, np.ones_like(is_private), np.zeros_like(at_gate))[:, 0]
-    part = _parts(edges.ends, ~is_private, at_gate)[:, 0]
-    is_through = np.array([way.highway in rules.through_road for way in ways], bool)[edges.way]
-    size = np.bincount(
-        part, (edges.length_m() + rules.largest_estate_m * is_through) * ~is_private
-    )[part]
-    largest = np.zeros(whole.max() + 1)
-    np.maximum.at(largest, whole, size)
-    return ~is_private & (size >= np.minimum(largest, rules.largest_estate_m)[whole]), (
-        largest > 0
-    )[whole]
+    is_gate = is_mouth & at_gate & ~_meets(ends, reserved.ways)
+    return _Layout(is_open, zone, is_threshold, is_gate)
 
 
 def _meets(ends: Integers, chosen: Flags) -> Flags:
@@ -102,25 +117,3 @@ def _parts(ends: Integers, is_used: Flags, is_detached: Flags) -> NDArray[np.int
     own[is_detached] = ends.max() + 1 + np.arange(np.count_nonzero(is_detached))
     source, target = own[is_used].T
     return components(source, target, int(own.max()) + 1)[1].astype(np.int32)[own]
-
-
-def _split(edges: Edges, is_kept: Flags) -> Edges:
-    """Divide each edge into a short head, a body and a short tail, as far as `is_kept` has them."""
-    edge, side = np.nonzero(is_kept[:, ::2])
-    at = edges.spans[edge, side]
-    order = np.lexsort((side, at - side))
-    edge, side, at = edge[order], side[order], at[order]
-    segments = edges.lonlat[np.column_stack((at, at + 1 - 2 * side))]
-    share = np.minimum(1 / 3, _THRESHOLD_M / segment_metres(segments.reshape(-1, 2))[::2])
-    points = segments[:, 0] + share[:, None] * (segments[:, 1] - segments[:, 0])
-    before, added = at + 1 - side, np.arange(len(at))
-
-    counts = is_kept.sum(axis=1)
-    spans, ends = np.repeat(edges.spans, counts, axis=0), np.repeat(edges.ends, counts, axis=0)
-    spans += np.searchsorted(before, spans, "right")
-    # Each new point ends this piece, and begins the next.
-    piece = np.cumsum(counts)[edge] - np.where(side, 2, counts[edge])
-    spans[piece, 1] = spans[piece + 1, 0] = before + added
-    ends[piece, 1] = ends[piece + 1, 0] = edges.ends.max() + 1 + added
-    lonlat = np.insert(edges.lonlat, before, points, axis=0)
-    return Edges(np.repeat(edges.way, counts), spans, ends, lonlat)

@@ -2,7 +2,8 @@
 
 from array import array
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from itertools import islice
+from typing import Any, Literal, NamedTuple
 
 from ops.loading.streets.walkable import TimedTags
 
@@ -22,25 +23,42 @@ class Way(NamedTuple):
     speed_kmh: float | None = None
     is_private: bool = False
     is_area: bool = False
+    is_for_customers: bool = False
+    is_public: bool = False
+    """Whether its own tags admit everybody, even within private grounds."""
+    season: TimedTags | None = None
+    floor: float | None = None
+    has_separate_sidewalk: bool = False
+    step_barrier: str | None = None
+    is_step_free_known: bool = False
+    conveyance: str | None = None
+
+
+class Entry(NamedTuple):
+    """Who may enter some grounds, and when."""
+
+    hours: TimedTags | None
+    admits: Literal["everybody", "customers", "residents"]
 
 
 @dataclass(slots=True)
 class Area:
     """An area of the map that matters for walking.
 
-    `way` is set for a square that can be walked across, `hours` for grounds with hours, and
+    `way` is set for a square that can be walked across, `entry` for restricted grounds, and
     `kind` for an area that belongs in `core.road_surroundings`.
     """
 
     way: Way | None
-    hours: TimedTags | None
+    entry: Entry | None
     kind: str | None
     """The area's kind in `core.road_surroundings`, or None if it is not stored there."""
     members: tuple[int, ...] = ()
     """The ids of the ways that form its outline."""
     lines: list[int] = field(default_factory=list)
     """The indexes in `Lines` of the lines that form the area's outline."""
-    is_park: bool = False
+    unfenced_entry: Entry | None = None
+    """What is left of `entry` if the grounds turn out to have no fence and no gate."""
     is_enclosed: bool = False
     is_solid: bool = False
 
@@ -58,7 +76,8 @@ class Lines:
 
     def add(self, nodes: Any, way: Way | None) -> int:
         """Append a line and return its index."""
-        for reference in nodes:
+        # islice avoids iterating past the end, where osmium would throw a slow C++ exception.
+        for reference in islice(nodes, len(nodes)):
             location = reference.location
             self.node.append(reference.ref)
             self.x.append(location.x)

@@ -1,16 +1,26 @@
-"""Decide which areas pass their opening hours on to the ways in them."""
+"""Decide which areas pass their opening hours, their access or their fee on to the ways in them."""
 
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+import numpy as np
+
 from ops.loading.streets import walkable
+from ops.loading.streets.arrays import Flags
+from ops.loading.streets.edges import Edges
+from ops.loading.streets.features import Entry, Way
 from ops.loading.streets.walkable import TimedTags
 from ops.loading.tag_rules import Rules, Tags
 
+_MARGIN, _LEAST_WITHIN = 3e-5, 2e-4
+"""A way is in the grounds if half of it, or about 20 m, lies over 3 m within them (in degrees)."""
+_BATCH = 10_000
+
 
 class Grounds(NamedTuple):
-    """An area with opening hours. `shape` is a Shapely geometry in degrees."""
+    """An area that is not always open to all. `shape` is a Shapely geometry in degrees."""
 
-    hours: TimedTags
+    entry: Entry
     shape: Any
     is_enclosed: bool
 
@@ -26,10 +36,38 @@ def is_enclosed(tags: Tags, rules: Rules) -> bool:
         return rules.mall.matches(tags)
     if tags.get("fee") == "yes" and any(map(tags.get, ("tourism", "historic"))):
         return True
-    return is_fence(tags, rules) or rules.enclosed.matches(tags)
+    return (
+        is_fence(tags, rules) or rules.enclosed.matches(tags) or rules.private_grounds.matches(tags)
+    )
 
 
-def hours(tags: Tags, rules: Rules) -> TimedTags | None:
+def keys(rules: Rules) -> set[str]:
+    """Return the keys of which an area needs one to have an `entry`."""
+    return {*walkable.TIMED, "access", "foot", *rules.customers, *rules.fee, *rules.private_grounds}
+
+
+def entry(tags: Tags, rules: Rules, *, is_fenced: bool) -> Entry | None:
+    """Return who may enter an area and when, or None if that does not restrict its ways."""
+    is_park = rules.park.matches(tags)
+    hours = _hours(tags, rules) if is_fenced or is_park else None
+    # A passage under a house stays open, whoever may enter the house.
+    is_house = tags.get("building") and not rules.mall.matches(tags)
+    if not is_house and (is_fenced or is_park or rules.grounds.matches(tags)):
+        if _is_private(tags, rules):
+            return Entry(None, "customers" if rules.place_of_help.matches(tags) else "residents")
+        is_paid = walkable.is_for_customers(tags, rules) or walkable.charges(tags, rules)
+        if is_paid and not rules.for_vehicles.matches(tags):
+            return Entry(hours, "customers")
+    return Entry(hours, "everybody") if hours else None
+
+
+def _is_private(tags: Tags, rules: Rules) -> bool:
+    if walkable.opens_at_times(tags, rules) or walkable.access(tags, rules) in rules.allowed:
+        return False
+    return walkable.forbids(tags, rules) or rules.private_grounds.matches(tags)
+
+
+def _hours(tags: Tags, rules: Rules) -> TimedTags | None:
     """Return the hours that an area passes on if it is a park or enclosed, or None."""
     found = {key: value for key in walkable.TIMED if (value := tags.get(key))}
     if not found or rules.place_of_help.matches(tags):
@@ -40,3 +78,40 @@ def hours(tags: Tags, rules: Rules) -> TimedTags | None:
     if rules.park.matches(tags) or found.keys() != {"opening_hours"}:
         found |= {key: value for key in ("access", "foot") if (value := tags.get(key))}
     return TimedTags(tuple(found.items()))
+
+
+def edges_within(
+    areas: Sequence[Grounds], edges: Edges, ways: Sequence[Way], rules: Rules
+) -> Flags:
+    """Return for each edge whether it takes on the access of one of these grounds."""
+    import shapely  # Imported late, so that other `saferoute` commands start faster.
+
+    found = np.zeros(len(edges.way), bool)
+    if not areas:
+        return found
+    inner = shapely.buffer([area.shape for area in areas], -_MARGIN, quad_segs=1)
+    tree = shapely.STRtree(inner)
+    for begin in range(0, len(found), _BATCH):
+        first, last = edges.spans[begin : begin + _BATCH].T
+        sizes = last - first + 1
+        line = np.repeat(np.arange(len(sizes)), sizes)
+        points = np.arange(len(line)) + (last + 1 - np.cumsum(sizes))[line]
+        lines = np.asarray(shapely.linestrings(edges.lonlat[points], indices=line))
+        for edge, area in tree.query(lines, "intersects").T.tolist():
+            if _belongs_to(ways[edges.way[begin + edge]], areas[area], rules):
+                least = min(_LEAST_WITHIN, lines[edge].length / 2)
+                found[begin + edge] |= inner[area].intersection(lines[edge]).length > least
+    return found
+
+
+def _belongs_to(way: Way, area: Grounds, rules: Rules) -> bool:
+    """Return whether a way within the outline is part of the grounds, and not a public one."""
+    if way.level or way.highway.removesuffix("_link") in rules.through_road:
+        return False
+    if area.is_enclosed:
+        # A zoo's paths often have foot=yes, which does not spare anybody the ticket.
+        return not way.is_public or area.entry.admits == "customers"
+    is_minor = way.highway in rules.path or way.highway == "service"
+    return not way.is_public and (
+        area.entry.admits == "residents" or (is_minor and not way.is_sidewalk)
+    )

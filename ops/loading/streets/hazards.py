@@ -12,8 +12,16 @@ DEEP_FORD = "a deep ford"
 
 _LIMIT_KEYS = ("maxspeed", "maxspeed:forward", "maxspeed:backward")
 _ZONE_KEYS = ("maxspeed:type", "source:maxspeed", "zone:maxspeed", "zone:traffic")
-_QUANTITY = re.compile(r"(\d*[.,]?\d+)\s*(cm|mph|ft|feet|in|'|\")?")
-_METRES = {"cm": 0.01, "ft": 0.3048, "feet": 0.3048, "'": 0.3048, "in": 0.0254, '"': 0.0254}
+_QUANTITY = re.compile(r"(\d*[.,]?\d+)\s*(mm|cm|mph|ft|feet|in|'|\")?")
+_METRES = {
+    "mm": 0.001,
+    "cm": 0.01,
+    "ft": 0.3048,
+    "feet": 0.3048,
+    "'": 0.3048,
+    "in": 0.0254,
+    '"': 0.0254,
+}
 
 
 def hazard(tags: Tags, rules: Rules, length_m: Callable[[], float]) -> str | None:
@@ -51,13 +59,17 @@ def is_deep_ford(tags: Tags, rules: Rules) -> bool:
     """Return whether a way or a node leads through water that is more than ankle-deep."""
     if tags.get("ford") in (None, "no", "stepping_stones"):
         return False
-    # A number without a unit takes the unit of the last number in the tag, so that the 20 in "20-60
-    # cm" is in centimetres. If the last number has no unit either, the unit is metres.
-    depths = _QUANTITY.findall(tags.get("depth") or "")
-    return any(
-        _number(depth) * _METRES.get(unit or depths[-1][1], 1) > rules.deepest_ford_m
-        for depth, unit in depths
-    )
+    return any(depth > rules.deepest_ford_m for depth in metres(tags.get("depth") or ""))
+
+
+def metres(text: str) -> list[float]:
+    """Return the lengths in a tag's value.
+
+    A number without a unit takes the unit of the last number, so that the 20 in "20-60 cm" is in
+    centimetres. If the last number has no unit either, the unit is metres.
+    """
+    found = _QUANTITY.findall(text)
+    return [_number(length) * _METRES.get(unit or found[-1][1], 1) for length, unit in found]
 
 
 def speed_kmh(tags: Tags, rules: Rules) -> float:

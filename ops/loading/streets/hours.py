@@ -70,6 +70,7 @@ class _Period:
 
     def __init__(self, clock: Clock, rules: Rules, years: int, left_out: set[str]) -> None:
         self._rules, self._left_out = rules, left_out
+        self._shift = 6 if clock.lat < 0 else 0
         until = clock.since.replace(year=clock.since.year + years)
         self._days = [clock.since + timedelta(days) for days in range((until - clock.since).days)]
         self._calendar = Calendar(clock, clock.since, len(self._days), is_strict=False)
@@ -141,11 +142,18 @@ class _Period:
         known = [part for part in parts if part is not None]
         return np.logical_and.reduce(known) if len(known) == len(parts) else None
 
+    def _in_months(self, text: str) -> str:
+        """Replace each season by its months, such as "Dec-Feb"."""
+        for season, ends in self._rules.seasons.items():
+            months = "-".join(_MONTHS[(month - 1 + self._shift) % 12] for month in ends)
+            text = re.sub(rf"\b{season}\b", months, text, flags=re.I)
+        return text
+
     def _open_minutes(self, text: str) -> Flags | None:
         found = np.zeros(len(self._days) * DAY, bool)
         # The rules after "||" are fallbacks, which add their hours to those of the others.
         for part in text.split("||"):
-            if (rules := self._calendar.rules(_tidy_dates(part))) is None:
+            if (rules := self._calendar.rules(_tidy_dates(self._in_months(part)))) is None:
                 self._left_out.add(text)
                 return None
             days = b"".join(

@@ -10,7 +10,7 @@ import numpy as np
 
 from common.system import heap
 from ops.loading.osm_files import not_whole, open_map
-from ops.loading.streets import estates, squares
+from ops.loading.streets import estates, restrictions, squares
 from ops.loading.streets.arrays import (
     Flags,
     Floats,
@@ -21,9 +21,11 @@ from ops.loading.streets.arrays import (
     ranked_component,
     z_order,
 )
+from ops.loading.streets.barriers import Barriers
+from ops.loading.streets.edges import Edges
 from ops.loading.streets.features import Way
 from ops.loading.streets.grounds import Grounds
-from ops.loading.streets.reader import Barriers, Defaults, MapReader
+from ops.loading.streets.reader import Defaults, MapReader
 from ops.loading.streets.squares import area_within
 from ops.loading.streets.surroundings import Surrounding, point_sets
 from ops.loading.streets.walkable import CLOSED, TimedTags
@@ -40,8 +42,6 @@ class Ways:
     An index i into these arrays is called a position. `way[i]` is the index into `ways`, `node[i]`
     is the OSM node, and `lonlat[i]` holds the coordinates (EPSG:4326; NaN if the file lacks the
     node). Longitudes continue across the date line: 180.1 follows 179.9.
-
-    `gates` are nodes that are closed at some hours, and `parks` are such areas.
     """
 
     ways: list[Way]
@@ -49,8 +49,7 @@ class Ways:
     node: Integers
     lonlat: Floats
     barriers: Barriers
-    gates: dict[int, TimedTags]
-    parks: list[Grounds]
+    grounds: list[Grounds]
     ways_read: int
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
@@ -76,10 +75,13 @@ class Streets:
     length_m: Floats
     component: Integers
     access: estates.Access
+    step_barrier: Integers
+    """For each edge at a node that stops wheels, the index in `steps.BARRIERS`; otherwise 0."""
+    lift_ends: Integers
     gates: dict[int, TimedTags]
     """Vertices that are closed at some hours."""
-    parks: list[Grounds]
-    """Areas, such as parks, whose opening hours apply to the paths in them."""
+    grounds: list[Grounds]
+    """Areas, such as parks, whose opening hours or access apply to the paths in them."""
     ways_read: int
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
@@ -169,15 +171,14 @@ def _ways(reader: MapReader) -> Ways:
         node=np.concatenate([node[keep], *crossed_nodes]),
         lonlat=np.concatenate([lonlat[keep], *crossed_places]),
         barriers=reader.barriers,
-        gates=reader.gates,
-        parks=[
+        grounds=[
             Grounds(
-                area.hours,
+                area.entry,
                 area_within([lonlat[start[i] : start[i + 1]] for i in area.lines]),
                 area.is_enclosed,
             )
             for area in reader.areas
-            if area.hours
+            if area.entry
         ],
         ways_read=reader.ways_read,
         rejected=reader.rejected,
@@ -258,16 +259,14 @@ def cut(ways: Ways, rules: Rules) -> Streets:
     def is_at(few: Iterable[int]) -> Flags:
         return among(nodes, np.fromiter(few, np.int64))[node_index]
 
-    # A square or a sidewalk that shares a node with a house leads past its door, not through it.
-    is_alongside = np.array([each.is_area or each.is_sidewalk for each in ways.ways], bool)
-    is_across = ~(is_at(ways.barriers.doors) & is_alongside[way])
-    is_barrier = is_at(ways.barriers.closed) & is_across
-    is_private_gate = is_at(ways.barriers.private) & is_across
-    is_gate = is_at(ways.gates)
+    barriers = ways.barriers
+    is_across = ~(is_at(barriers.doors) & restrictions.leads_past_doors(ways.ways)[way])
+    is_barrier = is_at(barriers.closed) & is_across
     ends = np.ones(len(part) + 1, bool)
     ends[1:-1] = part[1:] != part[:-1]
-    is_cut = (uses[node_index] > 1) | is_barrier | is_gate | ends[:-1] | ends[1:]
-    is_cut |= is_private_gate | is_at(ways.barriers.of_grounds)
+    is_cut = (uses[node_index] > 1) | is_barrier | ends[:-1] | ends[1:]
+    is_cut |= is_at([*barriers.private, *barriers.for_customers, *barriers.for_wheels]) & is_across
+    is_cut |= is_at([*barriers.timed, *barriers.of_grounds, *barriers.lifts])
     first, last = _pairs(np.flatnonzero(is_cut), part)
     loops = node_index[first] == node_index[last]
     is_cut[(first[loops] + last[loops]) // 2] = True
@@ -291,21 +290,20 @@ def cut(ways: Ways, rules: Rules) -> Streets:
         )
     )
     spans = np.column_stack((first, last))
-    edges = estates.Edges(way[first], spans, numbered(keys.ravel())[1].reshape(-1, 2), lonlat)
-    gate_nodes = dict(
-        zip(edges.ends[is_gate[spans]].tolist(), node[spans[is_gate[spans]]].tolist(), strict=True)
-    )
+    where, vertex = numbered(keys.ravel())
+    edges = Edges(way[first], spans, vertex.reshape(-1, 2), lonlat, node[spans.ravel()[where]])
     drawn = int(np.count_nonzero(np.bincount(edges.way)))
-    at_private_gate = is_private_gate[spans]
     del way, part, node, lonlat, keys, own, order, first, last, spans, uses
-    edges, access = estates.find(edges, ways.ways, at_private_gate, rules)
+    edges, access, step_barrier = restrictions.apply(
+        edges, ways.ways, barriers, ways.grounds, rules
+    )
     if not len(edges.way):
         raise OperatorError("the map holds no walkable way that is open to the public")
 
     where, vertex = numbered(edges.ends.ravel())
     source, target = vertex.reshape(-1, 2).T
-    earlier = edges.ends.ravel()[where]
-    gates = np.flatnonzero(among(earlier, np.fromiter(gate_nodes, np.int64))).tolist()
+    node = edges.node[edges.ends.ravel()[where]]
+    gates = np.flatnonzero(among(node, np.fromiter(barriers.timed, np.int64))).tolist()
     kept = int(np.count_nonzero(np.bincount(edges.way)))
     return Streets(
         ways=ways.ways,
@@ -319,8 +317,10 @@ def cut(ways: Ways, rules: Rules) -> Streets:
         length_m=edges.length_m(),
         component=ranked_component(source, target, len(where)),
         access=access,
-        gates={number: ways.gates[gate_nodes[earlier[number]]] for number in gates},
-        parks=ways.parks,
+        step_barrier=step_barrier,
+        lift_ends=edges.ends_at(barriers.lifts) @ np.array((1, 2)),
+        gates={number: barriers.timed[node[number]] for number in gates},
+        grounds=ways.grounds,
         ways_read=ways.ways_read,
         rejected=ways.rejected + Counter({TOO_SHORT: len(ways.ways) - drawn, CLOSED: drawn - kept}),
         surroundings=ways.surroundings,

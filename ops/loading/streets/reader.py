@@ -4,22 +4,19 @@ import math
 from array import array
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable
-from dataclasses import dataclass, field
 from itertools import accumulate, chain, islice, pairwise
-from sys import intern
 from typing import Any
 
 import osmium
 
-from ops.loading.streets import grounds, hazards, obstacles, surroundings, walkable
+from ops.loading.streets import barriers, grounds, hazards, obstacles, surroundings, walkable
 from ops.loading.streets.features import Area, Lines, Way
-from ops.loading.streets.walkable import TIMED, TimedTags
+from ops.loading.streets.ways import way_builder
 from ops.loading.tag_rules import Rules, Tags
 
 Defaults = Callable[[float, float], Collection[str]]
 """Returns the kinds in `Rules.walkable_if_allowed` that are walkable at (lon, lat)."""
 
-_PASSAGE_KEYS = ("barrier", "entrance", "door", "exit", "access", "foot", "ford", *TIMED)
 _KINDS = ("highway", "railway", "public_transport")
 _OUTLINES = {"multipolygon", "boundary"}
 _CORNERS = 4
@@ -27,19 +24,6 @@ _CORNERS = 4
 
 Reading all corners would take three times as long.
 """
-
-
-@dataclass(frozen=True)
-class Barriers:
-    """The ids of the nodes that interrupt a way."""
-
-    closed: list[int] = field(default_factory=list)
-    private: list[int] = field(default_factory=list)
-    """Only residents pass these."""
-    doors: list[int] = field(default_factory=list)
-    """Those of the above that lead into a building."""
-    of_grounds: list[int] = field(default_factory=list)
-    """The gates of grounds with hours. A way is cut there, so that its outer part stays open."""
 
 
 class MapReader:
@@ -50,9 +34,7 @@ class MapReader:
     ) -> None:
         self.lines = Lines()
         self.areas: list[Area] = []
-        self.barriers = Barriers()
-        self.gates: dict[int, TimedTags] = {}
-        """Nodes that are closed at some hours."""
+        self.barriers = barriers.Barriers()
         self.signs = {"building": array("i"), "shop": array("i")}
         """The locations of buildings and shops, which are signs that people are nearby.
 
@@ -71,9 +53,12 @@ class MapReader:
         self._file = file
         self._rules = rules
         self._land = surroundings.Land(rules)
-        self._area_keys = ("building", "shop", "amenity", *self._land.kinds, *rules.obstacle)
+        self._way = way_builder(rules)
+        self._barrier_keys, self._grounds_keys = barriers.keys(rules), grounds.keys(rules)
+        self._area_keys = self._grounds_keys.union(
+            ("building", "shop"), self._land.kinds, rules.obstacle, rules.staffed
+        )
         self._defaults = defaults
-        self._gate_nodes: set[int] = set()
         self._versions: dict[int, int] = {}
         self._line_of: dict[int, int] = {}
         self._reasons: dict[int, str] = {}
@@ -95,7 +80,7 @@ class MapReader:
         """Read the whole file, reporting the number of ways read to `advance`."""
         self._read_nodes_and_relations()
         handlers = [] if self._ways_carry_positions() else [self._positions]
-        wanted = osmium.filter.KeyFilter(*_KINDS, *TIMED, *self._area_keys, "route")
+        wanted = osmium.filter.KeyFilter(*_KINDS, *self._area_keys, "route")
         for count, way in enumerate(self._entities(osmium.osm.WAY, *handlers, wanted)):
             self._add(way)
             if count % 1000 == 0:
@@ -118,44 +103,31 @@ class MapReader:
 
     def _read_nodes_and_relations(self) -> None:
         of_nodes = osmium.filter.KeyFilter(
-            "shop", "addr:housenumber", *self._rules.staffed, *_PASSAGE_KEYS, "highway", "crossing"
+            "shop", "addr:housenumber", *self._rules.staffed, *self._barrier_keys
         )
         of_nodes.enable_for(osmium.osm.NODE)
-        of_relations = osmium.filter.KeyFilter(*_KINDS, *TIMED, *self._area_keys)
+        of_relations = osmium.filter.KeyFilter(*_KINDS, *self._area_keys)
         of_relations.enable_for(osmium.osm.RELATION)
         kinds = osmium.osm.NODE | osmium.osm.RELATION
         for entity in self._entities(kinds, self._positions, of_nodes, of_relations):
-            tags = entity.tags
+            tags = _copied(entity.tags)
             if entity.is_relation():
                 if tags.get("type") in _OUTLINES:
                     members = tuple(member.ref for member in entity.members if member.type == "w")
                     kind = self._land.kind(tags) or surroundings.sign_of_people(tags, self._rules)
-                    self._add_area(
-                        tags, _way(entity.id, tags, self._rules, is_area=True), kind, members
-                    )
+                    self._add_area(tags, self._way(entity.id, tags, True), kind, members)
                     if obstacles.is_solid(tags, self._rules):
                         self.areas.append(Area(None, None, None, members, is_solid=True))
                 continue
-            self._add_node(entity, dict(islice(tags, len(tags))))
+            self._add_node(entity, tags)
 
     def _add_node(self, entity: Any, tags: dict[str, str]) -> None:
         if crossing := surroundings.crossing(tags):
             self._add_crossing(crossing, entity.location)
         if sign := surroundings.sign_of_people(tags, self._rules):
             self.signs[sign].extend((entity.location.x, entity.location.y))
-        if tags.keys().isdisjoint(_PASSAGE_KEYS):
-            return
-        if tags.get("barrier") in self._rules.gate:
-            self._gate_nodes.add(entity.id)
-        if hazards.is_deep_ford(tags, self._rules):
-            self.barriers.closed.append(entity.id)
-        elif walkable.closes(tags, self._rules) and not walkable.opens_at_times(tags, self._rules):
-            is_private = walkable.is_private_gate(tags, self._rules)
-            (self.barriers.private if is_private else self.barriers.closed).append(entity.id)
-            if "barrier" not in tags:
-                self.barriers.doors.append(entity.id)
-        elif walkable.is_passage(tags) and (hours := walkable.hours(tags, self._rules)):
-            self.gates[entity.id] = hours
+        if not self._barrier_keys.isdisjoint(tags):
+            self.barriers.add(entity.id, tags, self._rules)
 
     def _ways_carry_positions(self) -> bool:
         """Return whether the file stores coordinates in its ways. Such a file may omit
@@ -170,9 +142,7 @@ class MapReader:
         if walkable.kind(way.tags) is None:
             self._add_surrounding(way)
             return
-        # Copy the tags into a dict, because we look up some 40 keys per street. islice avoids
-        # iterating past the end, where osmium would throw a slow C++ exception.
-        tags, number = dict(islice(way.tags, len(way.tags))), way.id
+        tags, number = _copied(way.tags), way.id
         if way.version <= self._versions.get(number, -1):
             return  # Keep the newest version: merged extracts can contain a way twice.
         self._versions[number] = way.version
@@ -185,10 +155,12 @@ class MapReader:
                 self._add_crossing(crossing, node.location)
         if self._is_open_by_default(tags, way):
             tags[walkable.BY_DEFAULT] = "yes"
-        found = _way(number, tags, self._rules, is_area=walkable.is_area(tags) and way.is_closed())
+        if self.barriers.low_kerbs and walkable.is_crossing(tags) and self._has_low_kerbs(way):
+            tags.setdefault("kerb", "lowered")
+        found = self._way(number, tags, walkable.is_area(tags) and way.is_closed())
         hazard = found and hazards.hazard(tags, self._rules, lambda: _length_m(way.nodes))
         if found is None or hazard:
-            self._reasons[number] = hazard or walkable.refusal(tags, self._rules) or ""
+            self._reasons[number] = hazard or walkable.refusal(tags, self._rules) or walkable.CLOSED
             if surroundings.is_public_road(tags, self._rules):
                 self._add_line("road", way)
             return
@@ -196,15 +168,12 @@ class MapReader:
         self._line_of[number] = self.lines.add(way.nodes, found)
         if found.is_area:
             self._add_area(tags, found, None, (number,))
-        elif self.gates and found.highway in ("residential", "living_street"):
-            self._admit_residents(self.lines.node[len(self.lines.node) - len(way.nodes) :])
+        elif self.barriers.timed and found.highway in ("residential", "living_street"):
+            nodes = self.lines.node[len(self.lines.node) - len(way.nodes) :]
+            self.barriers.admit_residents(nodes, self._rules)
 
-    def _admit_residents(self, nodes: Iterable[int]) -> None:
-        """Make gates that are private at night private all day: closures bind residents too."""
-        for node in nodes:
-            if node in self.gates and walkable.is_private_at_times(self.gates[node], self._rules):
-                del self.gates[node]
-                self.barriers.private.append(node)
+    def _has_low_kerbs(self, way: Any) -> bool:
+        return sum(self.barriers.low_kerbs.get(node.ref, 0) for node in way.nodes) >= 2
 
     def _is_open_by_default(self, tags: Tags, way: Any) -> bool:
         highway = tags.get("highway")
@@ -226,10 +195,10 @@ class MapReader:
                 for corner in range(0, corners, math.ceil(corners / _CORNERS)):
                     location = nodes[corner].location
                     self.signs[sign].extend((location.x, location.y))
-                if sign == "shop" or "opening_hours" in tags:
-                    self._add_area(tags, None, None, (way.id,))
+                if sign == "shop" or "opening_hours" in tags or "building" not in tags:
+                    self._add_area(_copied(tags), None, None, (way.id,))
             else:
-                self._add_area(tags, None, land, (way.id,))
+                self._add_area(_copied(tags), None, land, (way.id,))
 
     def _add_crossing(self, kind: str, location: Any) -> None:
         if location.valid():
@@ -242,16 +211,16 @@ class MapReader:
         self.other_lines.append((self.lines.add(way.nodes, None), row))
 
     def _add_area(
-        self, tags: Tags, way: Way | None, kind: str | None, members: tuple[int, ...]
+        self, tags: dict[str, str], way: Way | None, kind: str | None, members: tuple[int, ...]
     ) -> None:
-        hours = grounds.hours(tags, self._rules) if way is None else None
-        if way or hours or kind:
-            area = Area(way, hours, kind, members)
-            if hours:
-                area.is_park, area.is_enclosed = (
-                    self._rules.park.matches(tags),
-                    grounds.is_enclosed(tags, self._rules),
-                )
+        area, rules = Area(way, None, kind, members), self._rules
+        if way is None and not self._grounds_keys.isdisjoint(tags):
+            tags = walkable.with_one_access(tags, rules)
+            area.entry = grounds.entry(tags, rules, is_fenced=True)
+        if area.entry:
+            area.unfenced_entry = grounds.entry(tags, rules, is_fenced=False)
+            area.is_enclosed = grounds.is_enclosed(tags, rules)
+        if way or area.entry or kind:
             self.areas.append(area)
 
     def _read_outlines(self, handlers: list[Any]) -> None:
@@ -275,16 +244,16 @@ class MapReader:
         self._find_enclosures(fences)
 
     def _find_enclosures(self, fences: set[int]) -> None:
-        """Mark grounds with a fence or a gate on their outline. Of the others, only parks close."""
+        """Mark grounds with a fence or a gate on their outline."""
         start = array("q", accumulate(self.lines.sizes, initial=0))
         for area in self.areas:
-            if area.hours:
+            if area.entry:
                 outline = (self.lines.node[start[line] : start[line + 1]] for line in area.lines)
-                gates = self._gate_nodes.intersection(chain.from_iterable(outline))
+                gates = self.barriers.gates.intersection(chain.from_iterable(outline))
                 self.barriers.of_grounds.extend(gates)
                 area.is_enclosed |= bool(gates or fences.intersection(area.members))
-                if not (area.is_enclosed or area.is_park):
-                    area.hours = None
+                if not area.is_enclosed:
+                    area.entry = area.unfenced_entry
 
     def _find_drawn_nodes(self) -> None:
         """Fill in the coordinates of nodes with negative ids.
@@ -301,31 +270,10 @@ class MapReader:
                 self.lines.x[position], self.lines.y[position] = places[node]
 
 
-def _way(number: int, tags: Tags, rules: Rules, *, is_area: bool) -> Way | None:
-    """Build a `Way` from its tags, or return None if it is never walkable."""
-    if walkable.kind(tags) is None:
-        return None
-    is_private = bool(walkable.refusal(tags, rules)) and not walkable.opens_at_times(tags, rules)
-    if is_private and walkable.refusal(tags, rules, is_resident=True):
-        return None
-    # Opening hours do not bind residents, but works do.
-    has_hours = not is_private or any(
-        walkable.clauses(tags, rules, key) for key in ("access", "foot")
-    )
-    return Way(
-        number,
-        intern(walkable.kind(tags) or ""),
-        (name := walkable.name(tags)) and intern(name),
-        walkable.is_lit(tags, rules),
-        walkable.direction(tags, rules),
-        walkable.hours(tags, rules) if has_hours else None,
-        walkable.level(tags),
-        walkable.has_sidewalk(tags, rules),
-        walkable.is_sidewalk(tags),
-        min(hazards.speed_kmh(tags, rules), 999) or None,
-        is_private,
-        is_area,
-    )
+def _copied(tags: Any) -> dict[str, str]:
+    """Copy osmium's tags into a dict, which is far quicker for many lookups."""
+    # islice avoids iterating past the end, where osmium would throw a slow C++ exception.
+    return dict(islice(tags, len(tags)))
 
 
 def _length_m(nodes: Any) -> float:

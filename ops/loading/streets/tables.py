@@ -7,7 +7,7 @@ from itertools import chain
 import psycopg
 from rich.progress import Progress
 
-from ops.loading.streets import surroundings
+from ops.loading.streets import steps, surroundings
 from ops.loading.streets.arrays import Floats, Integers
 from ops.loading.streets.closures import Closure
 from ops.loading.streets.network import Streets
@@ -116,7 +116,8 @@ def _copy_edges(
     statement = """
         copy new_edges (edge_id, city_id, osm_way_id, source, target, highway, name, is_lit,
             walkable_direction, length_m, is_connected, component, geom, level, has_sidewalk,
-            is_sidewalk, speed_kmh, privacy, estate, is_threshold) from stdin
+            is_sidewalk, speed_kmh, privacy, estate, is_threshold, is_for_customers, step_barrier,
+            is_step_free_known, has_separate_sidewalk, conveyance, lift_ends, floor) from stdin
     """
     loading = bars.add_task("Loading edges", total=len(streets.first))
     with connection.cursor() as cursor, cursor.copy(statement) as copy:
@@ -146,6 +147,7 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
     arrays = (
         *(streets.way, streets.first, streets.last, streets.source + base, streets.target + base),
         *(streets.length_m, streets.component, *streets.access),
+        *(streets.step_barrier, streets.lift_ends),
     )
     columns = chain.from_iterable(
         zip(*(array[begin : begin + BATCH].tolist() for array in arrays), strict=True)
@@ -153,15 +155,18 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
     )
     for edge_id, column in enumerate(columns, start=base):
         way_index, first, last, source, target, length_m, component = column[:7]
-        estate, is_threshold, is_gate = column[7:]
+        estate, is_threshold, is_gate, is_private, is_for_customers, barrier, lifts = column[7:]
         way = streets.ways[way_index]
         geom = _ewkb(streets.lonlat[first : last + 1])
         yield (
             *(edge_id, city_id, way.osm_way_id, source, target, way.highway, way.name, way.is_lit),
             *(way.direction, length_m, component == 1, component, geom),
             *(way.level, way.has_sidewalk, way.is_sidewalk, way.speed_kmh),
-            "way" if way.is_private else "gate" if is_gate else None,
-            *(estate or None, is_threshold),
+            "way" if is_private else "gate" if is_gate else None,
+            *(estate or None, is_threshold, is_for_customers),
+            steps.BARRIERS[barrier] or way.step_barrier,
+            way.is_step_free_known and not barrier,
+            *(way.has_separate_sidewalk, way.conveyance, lifts, way.floor),
         )
 
 

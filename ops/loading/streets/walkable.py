@@ -127,6 +127,12 @@ def level(tags: Tags) -> int:
     return 1 if _ABOVE.fullmatch(floor) else 0
 
 
+def floor(tags: Tags) -> float | None:
+    """Return the `level` tag if it is one number."""
+    found = _FLOOR.fullmatch(tags.get("level") or "")
+    return float(found[0]) if found else None
+
+
 def has_sidewalk(tags: Tags, rules: Rules) -> bool | None:
     """Return whether a street has a sidewalk; None if the map does not say."""
     left, right = (
@@ -138,6 +144,16 @@ def has_sidewalk(tags: Tags, rules: Rules) -> bool | None:
     return False if left in rules.no_sidewalk and right in rules.no_sidewalk else None
 
 
+def has_separate_sidewalk(tags: Tags, rules: Rules) -> bool:
+    """Return whether a street's only sidewalks are mapped as ways of their own."""
+    return rules.separate_sidewalk.matches(tags) and not has_sidewalk(tags, rules)
+
+
+def is_crossing(tags: Tags) -> bool:
+    """Return whether a way is tagged as leading across a street."""
+    return "crossing" in map(tags.get, ("footway", "path", "cycleway", "highway"))
+
+
 def is_sidewalk(tags: Tags) -> bool:
     """Return whether a way is tagged as the sidewalk of a street."""
     highway = tags.get("highway")
@@ -146,6 +162,19 @@ def is_sidewalk(tags: Tags) -> bool:
     return (
         "sidewalk" in (tags.get("footway"), tags.get(highway)) or tags.get("is_sidepath") == "yes"
     )
+
+
+def with_one_access(tags: dict[str, str], rules: Rules) -> dict[str, str]:
+    """Reduce lists such as `access=private;customers` to the value that admits the most people."""
+    for key in ("access", "foot"):
+        if ";" in tags.get(key, ""):
+            values = {value.strip() for value in tags[key].split(";")}
+            public = rules.allowed.difference(rules.customers.get(key, ()))
+            for known in (public, rules.allowed, rules.private, rules.forbidden):
+                if values & known:
+                    tags = tags | {key: min(values & known)}
+                    break
+    return tags
 
 
 def access(tags: Tags, rules: Rules) -> str | None:
@@ -166,6 +195,27 @@ def forbids(tags: Tags, rules: Rules) -> bool:
 def is_private(tags: Tags, rules: Rules) -> bool:
     """Return whether the `foot` or `access` tag admits only residents and their guests."""
     return access(tags, rules) in rules.private
+
+
+def is_for_customers(tags: Tags, rules: Rules) -> bool:
+    """Return whether only those who have business behind a way or a gate may pass it."""
+    if (foot := tags.get("foot")) and foot in rules.allowed:
+        return rules.customers.matches({"foot": foot})
+    return rules.customers.matches(tags)
+
+
+def is_public(tags: Tags, rules: Rules) -> bool:
+    """Return whether the tags say expressly that every walker may pass."""
+    is_allowed = access(tags, rules) in rules.allowed and not is_for_customers(tags, rules)
+    return is_allowed or rules.right_of_way.matches(tags)
+
+
+def charges(tags: Tags, rules: Rules, *, is_road: bool = False) -> bool:
+    """Return whether walkers must pay. The plain toll or fee of a road is for vehicles."""
+    own = {key: value for key in rules.fee if key.endswith(":foot") and (value := tags.get(key))}
+    if own or is_road:
+        return rules.fee.matches(own)
+    return tags.get("fee") != "no" and rules.fee.matches(tags)
 
 
 def _is_hard(tags: Tags, rules: Rules) -> bool:
@@ -235,7 +285,7 @@ def clauses(tags: Tags, rules: Rules, key: str) -> list[tuple[str, str]]:
     text = tags.get(f"{key}:conditional")
     found = _CLAUSE.findall(text) if text else []
     pairs = [(value.strip(), inner.strip() or bare.strip()) for value, inner, bare in found]
-    return [pair for pair in pairs if pair[0] in rules.allowed or pair[0] in ("no", "private")]
+    return [pair for pair in pairs if pair[0] in {"no", *rules.allowed, *rules.private}]
 
 
 def opens_at_times(tags: Tags, rules: Rules) -> bool:
@@ -265,9 +315,21 @@ def hours(tags: Tags, rules: Rules) -> TimedTags | None:
     return TimedTags(tuple(found.items())) if found.keys() & _HOURS else None
 
 
+def season(tags: Tags, rules: Rules) -> TimedTags | None:
+    """Return the part of the year in which a way exists as its opening hours, or None."""
+    named = tags.get("seasonal")
+    if named in (None, "yes") and rules.winter_only.matches(tags):
+        named = "winter"
+    # The season of a market or a ford is that of its stalls or its water.
+    if not named or named == "no" or rules.business.matches(tags) or tags.get("ford"):
+        return None
+    return TimedTags((("opening_hours", named.replace(";", ",")),))
+
+
 _NUMBERED = {"trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "road"}
 _ONEWAY = {"yes": 1, "true": 1, "1": 1, "-1": -1, "reverse": -1}
 _BELOW, _ABOVE = re.compile(r"-[\d.]+(;-[\d.]+)*"), re.compile(r"[1-9]\d*")
+_FLOOR = re.compile(r"-?\d{1,3}(\.\d{1,3})?")
 _CONVEYING = {"forward": 1, "backward": -1}
 _CLAUSE = re.compile(r"([^@;()]+)@\s*(?:\(((?:[^()]|\([^()]*\))*)\)|([^;@]+))")
 _HOURS = set(TIMED)

@@ -1,6 +1,7 @@
 """Private, closed and open ways, from the import of a map to the walks of both searches."""
 
 import json
+import math
 from datetime import date, timedelta
 from typing import Any
 
@@ -37,8 +38,56 @@ def grounds(tags: str, through: str = PATH) -> Scene:
     return [ROUND, (through, ACROSS), (tags + HOURS, FENCE)]
 
 
+def area(tags: str, through: str = PATH) -> Scene:
+    return [ROUND, (through, ACROSS), (tags, FENCE)]
+
+
+def gates(tags: str, through: str = PATH) -> Scene:
+    return [ROUND, (through, ACROSS), (tags, [(50, 0)]), (tags, [(250, 0)])]
+
+
+def short_cut(tags: str) -> Scene:
+    return [ROUND, (tags, ACROSS)]
+
+
 # A scene lists ways and tagged nodes, in metres. Most have a short cut of 300 m, and 900 m round.
+FOR_CUSTOMERS = {
+    "turnstiles with a fee": gates("barrier=turnstile|fee=yes|foot=yes"),
+    "doors for customers": gates("entrance=yes|access=customers"),
+    "ticket booths": gates("barrier=toll_booth"),
+    "way for customers": short_cut(f"{PATH}|access=private;customers"),
+    "no through way on foot": short_cut(f"{PATH}|foot=destination"),
+    "toll path": short_cut(f"{PATH}|toll=yes"),
+    "garden with a fee": area("leisure=garden|fee=yes"),
+    "zoo with a fee": grounds("tourism=zoo|fee=yes", f"{PATH}|foot=yes"),
+    "camp site": area("tourism=camp_site|access=customers", "highway=service"),
+    "private hospital": area("amenity=hospital|barrier=fence|access=private"),
+}
+FOR_RESIDENTS = {
+    "barracks": [*gates("barrier=gate", "highway=service"), ("landuse=military", FENCE)],
+    "street of a base": area("military=base", STREET),
+    "prison with an address": area("amenity=prison|addr:housenumber=1"),
+    "private fence": area("barrier=fence|access=private"),
+    "private garden with hours": grounds("leisure=garden|access=private"),
+    "closed factory": area("landuse=industrial|access=no", "highway=service"),
+    "for members": short_cut(f"{PATH}|access=members"),
+}
+OPEN_MONTHS = {
+    f"{PATH}|seasonal=winter": {1},
+    f"{PATH}|seasonal=spring;summer;autumn": {4, 7},
+    f"{PATH}|seasonal=May-Oct": {7},
+    f"{PATH}|seasonal=yes": {1, 4, 7},
+    f"{PATH}|surface=ice|seasonal=yes": {1},
+    f"{PATH}|foot:conditional=no @ winter": {4, 7},
+    f"{PATH}|access=no|access:conditional=yes @ (summer)": {7},
+    f"{STREET}|ice_road=yes": {1},
+    f"{STREET}|winter_road=yes": {1},
+}
 CLOSED = {
+    **FOR_CUSTOMERS,
+    **FOR_RESIDENTS,
+    "impassable": short_cut(f"{PATH}|impassable=yes"),
+    "for farms and forests": short_cut("highway=track|access=agricultural;forestry"),
     "private road": [ROUND, (DRIVE, ACROSS)],
     "for residents": [ROUND, (f"{PATH}|foot=residents", ACROSS)],
     "two gates": [ROUND, (STREET, ACROSS), (GATE, [(50, 0)]), (GATE, [(250, 0)])],
@@ -67,6 +116,19 @@ CLOSED_AT_NIGHT = {
     ],
 }
 OPEN = {
+    "toll road": gates("barrier=toll_booth|fee=yes", f"{STREET}|toll=yes"),
+    "no through road for cars": short_cut(f"{STREET}|access=destination"),
+    "customers and walkers": short_cut("highway=service|access=customers|foot=yes"),
+    "car park": area("amenity=parking|fee=yes|barrier=fence", "highway=service"),
+    "public path over a range": area("landuse=military", f"{PATH}|foot=designated"),
+    "main road through a base": area("landuse=military", "highway=tertiary"),
+    "bridge over a base": area("landuse=military", f"{PATH}|bridge=yes"),
+    "open fortress": area("landuse=military|foot=yes"),
+    "passage under a museum": area("tourism=museum|building=yes|fee=yes|access=customers"),
+    "path along a base": [
+        *short_cut(PATH),
+        ("landuse=military", [(50, 1), (250, 1), (250, -99), (50, -99), (50, 1)]),
+    ],
     "main entrance": door("entrance=main"),
     "cycle path": [ROUND, ("highway=cycleway", ACROSS)],
     "open campus": grounds("amenity=university"),
@@ -81,9 +143,18 @@ OPEN = {
     ],
 }
 SCENES: dict[str, Scene] = {
+    # Squares come first, because their paths change with the rounding of their coordinates.
+    "promenade": [(SQUARE, [(0, 0), (0, 400), (30, 400), (30, -400), (0, -400), (0, 0)])],
+    "bent square": [
+        (SQUARE, [(0, 0), (298, 0), (298, 300), (199, 300), (199, 100), (0, 100), (0, 0)])
+    ],
     **CLOSED,
     **CLOSED_AT_NIGHT,
     **OPEN,
+    **{tags: short_cut(tags) for tags in OPEN_MONTHS},
+    "staff gate": [*area("tourism=zoo|fee=yes"), (GATE, [(50, 0)])],
+    "staff road": [ROUND, (DRIVE, ACROSS[:2]), (f"{PATH}|access=customers", ACROSS[1:])],
+    "sealed base": [*gates("barrier=gate|access=no"), ("landuse=military", FENCE)],
     "dead end": [(DRIVE, ACROSS)],
     "estate": [(f"{STREET}|name=Larch Drive", ACROSS), (GATE, [(50, 0)])],
     "closed or private": [
@@ -95,17 +166,14 @@ SCENES: dict[str, Scene] = {
     "short works": works(8, 12),
     "long works": works(23, 500),
     "works in numbers": works(0, 3, "%Y-%m-%d"),
-    "promenade": [(SQUARE, [(0, 0), (0, 400), (30, 400), (30, -400), (0, -400), (0, 0)])],
-    "bent square": [
-        (SQUARE, [(0, 0), (300, 0), (300, 300), (200, 300), (200, 100), (0, 100), (0, 0)])
-    ],
 }
 
 
 def position(scene: str, at: Point) -> tuple[float, float]:
     """Return a position in the Netherlands."""
     north = at[1] + 1000 * list(SCENES).index(scene)
-    return round(5.5 + at[0] / 68_450, 7), round(52 + north / 111_270, 7)
+    degree_m = 111_180 * math.cos(math.radians(52 + round(north, -3) / 111_270))
+    return round(5.5 + at[0] / degree_m, 7), round(52 + north / 111_270, 7)
 
 
 @pytest.fixture(scope="module")
@@ -161,6 +229,40 @@ def test_a_short_cut_is_taken_only_while_it_is_open_to_everybody(shortest_m, sce
 def test_residents_take_the_entrance_that_suits_their_walk(shortest_m, scene) -> None:
     assert shortest_m(scene, (-10, 0), (230, 0)) == 240
     assert shortest_m(scene, (230, 0), (-10, 0)) == 240
+
+
+@pytest.mark.parametrize("scene", [*FOR_CUSTOMERS, *FOR_RESIDENTS])
+def test_a_place_within_grounds_is_reached(shared_db, shortest_m, scene) -> None:
+    assert shortest_m(scene, (-10, 0), (230, 0)) == 240
+    assert shortest_m(scene, (230, 0), (-10, 0)) == 240
+    query = """
+        select core.is_for_residents(c, st_point(%s, %s, 4326), st_point(%s, %s, 4326))
+        from core.cities as c
+    """
+    [[is_no_help]] = shared_db.execute(query, position(scene, (150, 0)) + position(scene, (-99, 0)))
+    assert is_no_help is (scene in FOR_RESIDENTS)
+
+
+@pytest.mark.parametrize("scene", ["staff gate", "staff road"])
+def test_a_visitor_is_led_to_the_entrance_for_visitors(shortest_m, scene) -> None:
+    assert shortest_m(scene, end=(150, 0)) == 1060
+
+
+def test_grounds_without_a_way_in_keep_their_ways(shortest_m) -> None:
+    assert shortest_m("sealed base", (120, 0), (180, 0)) == 60
+
+
+def test_opening_hours_bind_customers_but_not_residents(shared_db, shortest_m) -> None:
+    assert shortest_m("private garden with hours", end=(150, 0), at="23:00") == 160
+    with pytest.raises(psycopg.Error, match="closed"):
+        by_postgresql(shared_db, trip("zoo with a fee", end=(150, 0), at="23:00"))
+
+
+@pytest.mark.parametrize("scene", OPEN_MONTHS)
+def test_a_way_is_taken_only_in_its_season(shortest_m, scene) -> None:
+    for month in (1, 4, 7):
+        day = (date(FIRST.year + 1, month, 15) - FIRST).days
+        assert shortest_m(scene, day=day) == (320 if month in OPEN_MONTHS[scene] else 900), month
 
 
 def test_a_walker_at_the_mouth_of_a_private_road_is_no_resident(shortest_m) -> None:

@@ -46,7 +46,7 @@ def closed(
         {"access": "no", "access:conditional": "yes @ (08:00-21:00)"},
         {"foot": "no", "foot:conditional": "designated @ (08:00-21:00)"},
         {"access": "no", "foot:conditional": "yes @ (08:00-21:00)"},
-        {"access:conditional": "no @ (21:00-08:00); no @ (winter)"},
+        {"access:conditional": "no @ (21:00-08:00); no @ (snow)"},
         {"access:conditional": "no @ (00:00-24:00); yes @ (08:00-21:00)"},
         {"locked:conditional": "yes @ (21:00-08:00)"},
     ],
@@ -93,7 +93,7 @@ def test_whether_a_gate_is_closed_depends_on_sun_season_weekday_and_access_tags(
 
 
 @pytest.mark.parametrize(
-    "condition", ["winter", "wet", "snow", "weight>3.5", "(05:00-06:00 AND wet)"]
+    "condition", ["wet_season", "wet", "snow", "weight>3.5", "(05:00-06:00 AND wet)"]
 )
 def test_conditions_that_are_not_hours_are_left_out_and_counted(
     rules: Rules, condition: str
@@ -123,3 +123,9 @@ def test_works_close_a_gate_on_their_days_only(rules: Rules, dates: str) -> None
     )
     begin = (date(2027, 3, 9) - date(1970, 1, 1)).days * 1440
     assert found == {3: [(begin, begin + 5 * 1440)]}
+
+
+def test_winter_is_in_july_south_of_the_equator(rules: Rules) -> None:
+    hobart = Clock("Australia/Hobart", 147.3, -42.9, date(2026, 12, 1))
+    tags = GATE | {"access:conditional": "no @ winter"}
+    assert set(Hours(hobart, rules).closed(tags, walkable.closes)) == {6, 7, 8}

@@ -23,7 +23,8 @@ begin
         inner join core.road_edges as e on e.edge_id = r.id
         cross join lateral (values (e.source, st_startpoint(e.geom)), (e.target, st_endpoint(e.geom))) as v (vertex_id, joint)
         inner join core.road_edges as n on n.geom && v.joint and v.vertex_id in (n.source, n.target)
-        where r.is_closed and n.privacy is null and core.metres_apart(p_position, v.joint) < 1000
+        where r.is_closed and (n.privacy is null or n.is_for_customers)
+            and core.metres_apart(p_position, v.joint) < 1000
     )
 
     select r.id, r.share, core.metres_apart(p_position, r.joint), e.component, st_transform(r.joint, p_city.utm_srid), 'closed'

@@ -54,7 +54,15 @@ create table if not exists core.road_edges (
     crossing_share real not null default 0,
     privacy text,
     estate integer,
-    is_threshold boolean not null default false
+    is_threshold boolean not null default false,
+    step_barrier text,
+    is_step_free_known boolean,
+    has_separate_sidewalk boolean not null default false,
+    is_for_customers boolean not null default false,
+    conveyance text,
+    lift_ends smallint not null default 0,
+    floor real,
+    lamp_hours text
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
@@ -73,9 +81,19 @@ comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk
 comment on column core.road_edges.speed_kmh is 'The speed limit that the map gives or implies; null if it does not.';
 comment on column core.road_edges.has_shops is 'Whether shops, bars or restaurants line the edge. It is set for lit edges only.';
 comment on column core.road_edges.crossing_share is 'The number of unmarked crossings of main roads that the edge pays for: usually 0.5 for each side of a road that it meets. See core.find_road_contacts.';
-comment on column core.road_edges.privacy is '"way" for a private way, "gate" for the half metre at a private gate or door, and otherwise null.';
+comment on column core.road_edges.privacy is '"way" for a way that is only for residents or customers, "gate" for the half metre at such a gate or door, and otherwise null.';
 comment on column core.road_edges.estate is 'A number that connected private ways and gates share with the streets behind them, unique within the city; null for a public way.';
 comment on column core.road_edges.is_threshold is 'Whether this is the half metre at which a walk enters an estate that has several ways in. See core.threshold_cost.';
+comment on column core.road_edges.step_barrier is 'What stops a wheelchair or pram here: "steps", "escalator", "stile", "ladder", "kerb", "narrow" or "unfit"; null if nothing does. A barrier at a point has an edge of half a metre on each side.';
+comment on column core.road_edges.is_step_free_known is 'Whether the map says that the edge suits a wheelchair; null if an earlier release imported it, which set no step_barrier either.';
+comment on column core.road_edges.has_separate_sidewalk is 'Whether the street''s only sidewalks are mapped as ways of their own, so that this edge is the carriageway.';
+comment on column core.road_edges.is_for_customers is 'Whether the edge lies in an estate that customers or visitors may enter, and is not itself for residents only.';
+comment on column core.road_edges.conveyance is '"lift", "escalator" or "moving walkway" for such a way; otherwise null.';
+comment on column core.road_edges.lift_ends is 'The ends that are a lift: 0 for neither, 1 for the source, 2 for the target and 3 for both.';
+comment on column core.road_edges.floor is 'The OSM level tag, if it is one number.';
+comment on column core.road_edges.lamp_hours is 'The hours of the way''s lamps; null unless the map gives some.';
+create index if not exists road_edges_step_barriers on core.road_edges (city_id) include (edge_id)
+where step_barrier is not null;
 create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
@@ -115,7 +133,9 @@ create table if not exists core.road_links (
     quiet_penalty real not null default 0,
     crossing_penalty real not null default 0,
     estate integer,
-    is_threshold boolean not null default false
+    is_threshold boolean not null default false,
+    lamp_hours text,
+    unlit_penalty real not null default 0
 ) with (fillfactor = 80);
 comment on table core.road_links is 'The graph that the route search reads: one row for each walkable street in core.road_edges, with its crime densities.';
 comment on column core.road_links.neighbourhood is 'The number of the link''s neighbourhood (see core.neighbourhoods). It is the index, from 1, into the arrays of risk factors that core.risk_terms returns.';
@@ -134,6 +154,8 @@ comment on column core.road_links.quiet_penalty is 'The small amount that a rout
 comment on column core.road_links.crossing_penalty is 'The amount that a route search adds to this link''s risk for unmarked crossings of main roads, if the risk is 0. It is computed by core.crossing_penalty.';
 comment on column core.road_links.estate is 'As in core.road_edges.';
 comment on column core.road_links.is_threshold is 'As in core.road_edges.';
+comment on column core.road_links.lamp_hours is 'As in core.road_edges.';
+comment on column core.road_links.unlit_penalty is 'The penalty that applies after dark while the link''s lamps are off.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
 create index if not exists road_links_city on core.road_links (city_id);
 grant select on core.road_links to saferoute_api;
@@ -144,12 +166,14 @@ create table if not exists core.road_surroundings (
     kind text not null check (kind in ('woods', 'cemetery', 'park', 'industrial', 'building', 'shop', 'road', 'ferry')),
     name text,
     is_lit boolean,
-    geom geometry (geometry, 4326) not null
+    geom geometry (geometry, 4326) not null,
+    lamp_hours text
 );
 comment on table core.road_surroundings is 'Map features that are not walkable, but that show how isolated a street is or why no walk exists.';
 comment on column core.road_surroundings.kind is 'The kind of feature, which determines its geometry. "woods", "cemetery", "park" and "industrial" are polygons. "building" and "shop" are sets of points. "road" and "ferry" are lines. A "road" is closed to walkers, but may have a sidewalk.';
 comment on column core.road_surroundings.name is 'The name of a road or a ferry.';
 comment on column core.road_surroundings.is_lit is 'Whether a road has street lighting; null if the map does not say.';
+comment on column core.road_surroundings.lamp_hours is 'As in core.road_edges, for a road.';
 create index if not exists road_surroundings_city on core.road_surroundings (city_id, kind);
 create index if not exists road_surroundings_geom on core.road_surroundings using gist (geom) where kind not in ('building', 'shop');
 grant select on core.road_surroundings to saferoute_api;

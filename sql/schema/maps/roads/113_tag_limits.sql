@@ -9,6 +9,7 @@ comment on column core.tag_limits.name is 'What is limited. The name ends in the
 insert into core.tag_limits (name, amount, description)
 values
 ('deepest_ford_m', 0.2, 'A deeper ford is left out.'),
+('highest_kerb_m', 0.03, 'A higher kerb stops a wheelchair.'),
 ('longest_underpass_m', 150, 'A longer car tunnel needs a mapped sidewalk. Most shorter ones have an unmapped one.'),
 ('longest_busy_underpass_m', 50, 'A longer tunnel of a busy road needs a mapped sidewalk.'),
 ('expressway_kmh', 80, 'From this speed limit on, a divided trunk road needs a mapped sidewalk.'),
@@ -33,3 +34,16 @@ select s.* from (
     ('national', 97), ('nsl_single', 97), ('nsl_dual', 113), ('none', 130)
 ) as s (word, speed_kmh)
 where not exists (select from core.implied_speeds);
+
+create table if not exists core.seasons (
+    season text primary key check (season ~ '^[a-z_]+$'),
+    first_month smallint not null check (first_month between 1 and 12),
+    last_month smallint not null check (last_month between 1 and 12)
+);
+comment on table core.seasons is 'The months of the seasons that tags name, north of the equator. South of it, they are six months later. A DBA may change the rows, because migrations fill only an empty table.';
+
+insert into core.seasons (season, first_month, last_month)
+select s.* from (
+    values ('spring', 3, 5), ('summer', 6, 8), ('autumn', 9, 11), ('fall', 9, 11), ('winter', 12, 2)
+) as s (season, first_month, last_month)
+where not exists (select from core.seasons);

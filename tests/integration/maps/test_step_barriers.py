@@ -1,0 +1,102 @@
+"""What an import stores about steps, kerbs, lifts and separate sidewalks."""
+
+from collections.abc import Callable
+from typing import Any
+
+import psycopg
+import pytest
+
+from ops.loading.streets import command as osm
+from tests.support.postgres import owners_conninfo
+from tests.support.sketch import Sketch
+
+PATH, STREET = "highway=footway", "highway=residential"
+CROSSING = f"{PATH}|footway=crossing|surface=asphalt"
+# A scene is a way of 100 m, and the tags of the node in its middle.
+AT_A_POINT = {
+    (PATH, "barrier=stile"): "stile",
+    (PATH, "barrier=step|step_count=3"): "steps",
+    (PATH, "entrance=yes|step_count=2"): "steps",
+    (PATH, "highway=ladder"): "ladder",
+    (PATH, "barrier=kerb"): "kerb",
+    (PATH, "kerb=lowered|kerb:height=6 cm"): "kerb",
+    (CROSSING, "highway=crossing|kerb=raised"): "kerb",
+    (PATH, "barrier=kissing_gate"): "narrow",
+    (PATH, "barrier=turnstile|fee=yes"): "narrow",
+    (PATH, "highway=elevator|wheelchair=no"): "unfit",
+}
+ALL_ALONG = {
+    ("highway=steps|ramp=yes", ""): "steps",
+    ("highway=steps|conveying=yes", ""): "escalator",
+    (f"{CROSSING}|kerb=raised", ""): "kerb",
+    (f"{PATH}|wheelchair=no|surface=asphalt", ""): "unfit",
+    (f"{PATH}|smoothness=horrible", ""): "unfit",
+}
+IS_KNOWN = {
+    (PATH, "barrier=kerb|height=20 mm"): False,
+    (PATH, "barrier=turnstile|wheelchair=yes"): False,
+    (PATH, "highway=bus_stop|wheelchair=no|kerb=raised"): False,
+    (f"{PATH}|footway=sidewalk|kerb=raised", "entrance=yes|wheelchair=no"): False,
+    (f"{PATH}|surface=asphalt|wheelchair=limited", ""): False,
+    (f"{STREET}|surface=asphalt", "highway=crossing|kerb=raised"): True,
+    ("highway=steps|ramp:wheelchair=yes", ""): True,
+    (CROSSING, "barrier=kerb|kerb=lowered"): False,
+    (CROSSING, "highway=crossing|kerb=lowered"): True,
+}
+FACTS = {
+    (f"{STREET}|sidewalk=separate", ""): ("has_separate_sidewalk", {True}),
+    (f"{STREET}|sidewalk:left=separate|sidewalk:right=yes", ""): ("has_separate_sidewalk", {False}),
+    ("highway=elevator", ""): ("conveyance", {"lift"}),
+    (f"{PATH}|conveying=forward", ""): ("conveyance", {"moving walkway"}),
+    (PATH, "highway=elevator"): ("lift_ends", {1, 2}),
+    (f"{PATH}|level=-1.5", ""): ("floor", {-1.5}),
+    (f"{PATH}|level=0;1", ""): ("floor", {None}),
+}
+SCENES = [*AT_A_POINT, *ALL_ALONG, *IS_KNOWN, *FACTS]
+Metres = Callable[[tuple[str, str], str], dict[Any, int]]
+
+
+@pytest.fixture(scope="module")
+def metres(shared_database: str, tmp_path_factory: pytest.TempPathFactory) -> Metres:
+    """A function that returns how many metres of a scene have each value of a column."""
+    sketch = Sketch()
+    for n, (way, node) in enumerate(SCENES):
+        sketch.way(way, (0, 50 * n), (50, 50 * n), (100, 50 * n))
+        sketch.node(node, (50, 50 * n))
+    sketch.way(STREET, *((0, 50 * n) for n in range(len(SCENES))))
+    path = sketch.write(tmp_path_factory.mktemp("steps") / "town.osm")
+    with psycopg.connect(shared_database, autocommit=True) as connection:
+        osm.load(owners_conninfo(connection), path, "Town", streets_only=True)
+        edges = [e for (e,) in connection.execute("select to_jsonb(e) from core.road_edges as e")]
+
+    def by_value(scene: tuple[str, str], column: str) -> dict[Any, int]:
+        own = [edge for edge in edges if edge["osm_way_id"] == SCENES.index(scene) + 1]
+        return {
+            value: round(sum(edge["length_m"] for edge in own if edge[column] == value))
+            for value in {edge[column] for edge in own}
+        }
+
+    return by_value
+
+
+@pytest.mark.parametrize("scene", AT_A_POINT, ids=" ".join)
+def test_a_barrier_at_a_point_leaves_the_way_up_to_it_free(metres: Metres, scene) -> None:
+    assert metres(scene, "step_barrier") == {AT_A_POINT[scene]: 1, None: 99}
+
+
+@pytest.mark.parametrize("scene", ALL_ALONG, ids=" ".join)
+def test_a_whole_way_can_be_a_barrier(metres: Metres, scene) -> None:
+    assert metres(scene, "step_barrier") == {ALL_ALONG[scene]: 100}
+    assert metres(scene, "is_step_free_known") == {False: 100}
+
+
+@pytest.mark.parametrize("scene", IS_KNOWN, ids=" ".join)
+def test_a_way_is_known_as_step_free_only_if_the_map_says_so(metres: Metres, scene) -> None:
+    assert metres(scene, "step_barrier") == {None: 100}
+    assert metres(scene, "is_step_free_known") == {IS_KNOWN[scene]: 100}
+
+
+@pytest.mark.parametrize("scene", FACTS, ids=" ".join)
+def test_sidewalks_lifts_and_floors_are_stored(metres: Metres, scene) -> None:
+    column, values = FACTS[scene]
+    assert set(metres(scene, column)) == values
