@@ -32,6 +32,7 @@ class Key:
     month: int = field(default=0, compare=False)
     minutes: Sequence[tuple[int, int]] = field(default=(), compare=False)
     """With `month`, one of the times at which exactly these ways and gates are closed."""
+    is_step_free: bool = False
 
     @classmethod
     def of(cls, city_id: int, week_hour: int, is_dark: bool, aversion: float) -> "Key":
@@ -112,7 +113,7 @@ class CostSets:
         closed = network.closures.during(key.month, key.minutes)
         # The key may come from a search in the previous map, in which other ways were closed.
         key = replace(key, closures=closed.digest)
-        whole = network.rounded(exact, closed)
+        whole = network.rounded(exact, closed, is_step_free=key.is_step_free)
         weights = Weights(network.hierarchy, whole[network.arc_link])
         self.ready[key] = CostSet(exact.data, weights, size)
         return True

@@ -18,7 +18,8 @@ import orjson
 from routing.area import Area, AreaTooSmallError, links_around
 from routing.closures import NOTHING, Closed
 from routing.cost_sets import CostSets, Key
-from routing.network import Network
+from routing.network import Network, units_per_metre
+from routing.restrictions import UNRESTRICTED, Restrictions
 from routing.walks import Piece, Point, least_walk
 
 UNKNOWN = b"null"
@@ -72,12 +73,15 @@ class _Trip:
     stops: list[Point]
     closed: Closed
     """The ways and gates that are closed at any time during the walk."""
-    avoided: list[int]
+    is_step_free: bool
+    restrictions: Restrictions
 
     @property
     def is_free(self) -> bool:
-        """Whether the trip has no closed ways, closed gates or streets to avoid."""
-        return not (self.closed.links or self.closed.gates or self.avoided)
+        """Whether the trip may use every link at its usual cost."""
+        return not (
+            self.closed.links or self.closed.gates or self.is_step_free or self.restrictions
+        )
 
 
 class Engine:
@@ -202,19 +206,23 @@ class Engine:
             return walk
         if end[0] in trip.closed.links:
             return None  # The destination is closed. Only SQL has the rules for that case.
-        # The search above ignored closures. Repeat it with closures only if its walk uses a closed
-        # link, a link to avoid or a closed gate. Otherwise that walk is still the best, because
-        # closures can only make other walks more expensive.
-        if not _is_barred(trip, walk, start, end):
+        # The search above ignored closures, steps and restrictions. If its walk meets none, it is
+        # still the best, because they can only make other walks more expensive.
+        is_restricted = trip.restrictions.affect(walk)
+        if not (is_restricted or _is_barred(trip, walk, start, end)):
             return walk
         if not _corners(trip.network, (start, end)).isdisjoint(trip.closed.gates):
             return None  # SQL handles walks that start or end at a closed gate
-        if trip.avoided:  # Such costs serve only one caller, so they never get a cost set.
-            barred = replace(trip.closed, links=trip.closed.links.union(trip.avoided))
-            detour = _search_area(trip, key, start, end, barred)[0]
-        else:
-            key = replace(key, closures=trip.closed.digest, month=trip.month, minutes=trip.minutes)
-            detour = self._search(trip, key, start, end)
+        key = replace(
+            key,
+            closures=trip.closed.digest,
+            month=trip.month,
+            minutes=trip.minutes,
+            is_step_free=trip.is_step_free,
+        )
+        detour = walk if is_restricted else self._search(trip, key, start, end)
+        if detour and trip.restrictions.affect(detour):
+            detour = _search_area(trip, key, start, end, trip.restrictions)[0]
         if detour and _thresholds(trip.network, detour) > _thresholds(trip.network, walk):
             return None  # The only way round leads over private ground, so SQL decides.
         return detour
@@ -222,31 +230,42 @@ class Engine:
     def _search(self, trip: _Trip, key: Key, start: Point, end: Point) -> list[Piece] | None:
         """Search with the cost set if it is ready, and otherwise in the area around the points."""
         if costs := self.costs.ready.get(key):
-            ends = costs.exact[start[0]], costs.exact[end[0]]
-            return least_walk(trip.network, costs.weights.search, ends, start, end)
-        walk, links = _search_area(trip, key, start, end, trip.closed if key.closures else NOTHING)
+
+            def cost_of(piece: Piece) -> float:
+                return abs(piece[2] - piece[1]) * costs.exact[piece[0]]
+
+            return least_walk(trip.network, costs.weights.search, cost_of, start, end)
+        walk, links = _search_area(trip, key, start, end, UNRESTRICTED)
         trip.request.misses[key] = trip.request.misses.get(key, 0) + links
         return walk
 
 
 def _search_area(
-    trip: _Trip, key: Key, start: Point, end: Point, closed: Closed
+    trip: _Trip, key: Key, start: Point, end: Point, restrictions: Restrictions
 ) -> tuple[list[Piece] | None, int]:
     """Search ever larger areas. Return the best walk, and the number of links in the last one."""
     network, request = trip.network, trip.request
     request.budget.spend(0)
     if request.area_of != (place := (network.city_id, start[0], end[0])):
         request.area, request.area_of, request.attempt = None, place, 0
+    closed = trip.closed if key.closures else NOTHING
+    units = units_per_metre(key.aversion, is_dark=key.is_dark) * (1 + key.aversion)
+
+    def cost_of(piece: Piece) -> float:
+        link, begin, until = piece
+        whole = float(exact[links.searchsorted(link)])
+        return abs(until - begin) * whole + units * restrictions.surcharge(piece)
+
     while True:
         area = request.area
         links = area.links if area else links_around(network, start[0], end[0], request.attempt)
         request.budget.spend(len(links))
         area = request.area = area or Area(network, links)
         exact = network.costs(key.week_hour, key.aversion, links, is_dark=key.is_dark)
-        search = partial(area.search, network.rounded(exact, closed, links))
-        first, last = exact[links.searchsorted([start[0], end[0]])].tolist()
+        costs = network.rounded(exact, closed, links, is_step_free=key.is_step_free)
+        restrictions.add_to(costs, links, units)
         try:
-            return least_walk(network, search, (first, last), start, end), len(links)
+            return least_walk(network, partial(area.search, costs), cost_of, start, end), len(links)
         except AreaTooSmallError:
             request.area = None
             request.attempt += 1
@@ -254,15 +273,26 @@ def _search_area(
 
 def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip | None:
     """Translate a request to link indexes. Return None if it names an unknown edge."""
-    edges, known = asked["edge_ids"] + asked["avoided"], network.links.edge_id
-    links = [bisect_left(known, edge, hi=len(known) - 1) for edge in edges]
-    if [known[link] for link in links] != edges:
+    # core.engine_question explains the edge 0.
+    avoided = [*filter(None, asked["avoided"]), *(asked.get("kept_away") or ())]
+    near = asked.get("near_pieces") or ()
+    edges = asked["edge_ids"] + avoided + [piece["edge_id"] for piece in near]
+    known = network.links.edge_id
+    links = {edge: bisect_left(known, edge, hi=len(known) - 1) for edge in edges}
+    if any(known[link] != edge for edge, link in links.items()):
         return None
+    surcharges = {
+        (links[piece["edge_id"]], piece["begins"], piece["ends"]): (
+            math.inf if piece["surcharge_m"] is None else piece["surcharge_m"]
+        )
+        for piece in near
+    }
+    restrictions = Restrictions(frozenset([links[edge] for edge in avoided]), surcharges)
     closed = network.closures.during(asked["month"], asked["minutes"])
-    count = len(asked["edge_ids"])
-    stops = list(zip(links[:count], asked["fractions"], strict=True))
+    stops = list(zip([links[edge] for edge in asked["edge_ids"]], asked["fractions"], strict=True))
     when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]
-    return _Trip(request, network, *when, stops, closed, links[count:])
+    is_step_free = bool(asked.get("is_step_free"))
+    return _Trip(request, network, *when, stops, closed, is_step_free, restrictions)
 
 
 def _thresholds(network: Network, walk: list[Piece]) -> int:
@@ -280,13 +310,15 @@ def _corners(network: Network, points: Iterable[Point]) -> set[int]:
 
 
 def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool:
-    """Return whether a walk passes a closed way, a closed gate or a street to avoid.
+    """Return whether a walk passes a closed way, a closed gate or a barrier to a step-free trip.
 
     The links on which the walk starts and ends are exempt, and so are gates at its start and
     destination.
     """
     passed = {link for link, _, _ in walk} - {start[0], end[0]}
-    if not (passed.isdisjoint(trip.closed.links) and passed.isdisjoint(trip.avoided)):
+    if trip.is_step_free and trip.network.is_step_barrier[list(passed)].any():
+        return True
+    if not passed.isdisjoint(trip.closed.links):
         return True
     reached = _corners(trip.network, ((link, until) for link, _, until in walk))
     return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.closed.gates)

@@ -93,6 +93,8 @@ class Network:
     """All that is added to the risk only after dark."""
     is_threshold: NDArray[np.bool_]
     """Whether the link leads onto private ground."""
+    is_step_barrier: NDArray[np.bool_]
+    """Whether a step-free walk must not use the link."""
     hours: dict[int, Hour]
     closures: Closures
     hierarchy: Hierarchy
@@ -155,22 +157,36 @@ class Network:
         night = self.night_penalty[links] if is_dark else 0
         risk = self.risk(week_hour, links) * (1 + 8 * crossing + night) + crossing
         risk += self.base_penalty[links] + night
-        units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
+        units = units_per_metre(aversion, is_dark=is_dark)
         costs: Floats = units * self.length_m[links] * (1 + aversion * risk)
         costs[self.is_threshold[links]] += units * _THRESHOLD_M * (1 + aversion)
         return costs
 
-    def rounded(self, costs: Floats, closed: Closed, links: Numbers | slice = _ALL) -> Numbers:
+    def rounded(
+        self,
+        costs: Floats,
+        closed: Closed,
+        links: Numbers | slice = _ALL,
+        *,
+        is_step_free: bool = False,
+    ) -> Numbers:
         """Round the `costs` of `links` to the integers that the search needs.
 
         The closed links, and all links that touch a closed gate, become impassable.
         """
         whole: Numbers = np.maximum(1, np.rint(costs)).astype(np.int64)
+        if is_step_free:
+            whole[self.is_step_barrier[links]] = NEVER
         if closed.links:
             whole[np.isin(self.edge_ids[links], self.edge_ids[list(closed.links)])] = NEVER
         if gates := list(closed.gates):
             whole[np.isin(self.source[links], gates) | np.isin(self.target[links], gates)] = NEVER
         return whole
+
+
+def units_per_metre(aversion: float, *, is_dark: bool) -> float:
+    """Return the cost of a metre without any risk."""
+    return min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
 
 
 def arcs(direction: Numbers) -> tuple[Numbers, Numbers]:

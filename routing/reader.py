@@ -70,6 +70,7 @@ def read(
         ).fetchall()
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         [[thresholds]] = connection.execute("select routing.thresholds(%s)", [city_id]).fetchall()
+        [[barriers]] = connection.execute("select routing.step_barriers(%s)", [city_id])
         [[is_proven]] = connection.execute("select routing.is_risk_proven(%s)", [city_id])
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
@@ -99,6 +100,7 @@ def read(
         crossing_penalty=links["crossing_penalty"],
         night_penalty=links["night_penalty"] + links["quiet_penalty"],
         is_threshold=np.isin(links["edge_id"], thresholds),
+        is_step_barrier=np.isin(links["edge_id"], barriers),
         hours={
             hour: Hour(np.array(every), np.array(street), mean, is_proven)
             for hour, every, street, mean in hours

@@ -16,12 +16,11 @@ from pathlib import Path
 import orjson
 from prometheus_client import Counter, Gauge, Histogram
 
+from common.graphs.limits import LONGEST_REQUEST
 from routing.engine import UNKNOWN
 from routing.lanes import REPLACED, Lane
 from routing.searchers import FAILED, LANES, OVER_BUDGET
 
-LONGEST = 2**23
-"""The size limit of a request in bytes. A request may list tens of thousands of edges to avoid."""
 ANSWERS = Counter(
     "saferoute_routing_answers",
     "Trips that were asked for: found, left to PostgreSQL, failed, or abandoned by the caller.",
@@ -57,7 +56,7 @@ class Server:
         draft = path.with_name(f"{path.name}.{os.getpid()}")
         draft.unlink(missing_ok=True)
         server = await asyncio.start_unix_server(
-            self._serve, str(draft), limit=LONGEST, backlog=socket.SOMAXCONN
+            self._serve, str(draft), limit=LONGEST_REQUEST, backlog=socket.SOMAXCONN
         )
         draft.chmod(0o600)
         draft.replace(path)

@@ -6,7 +6,7 @@ longer than the search itself.
 
 from collections.abc import Callable
 
-from common.graphs.hierarchy import Path
+from common.graphs.hierarchy import NEVER, Path
 from routing.network import Network
 
 Piece = tuple[int, float, float]
@@ -20,19 +20,20 @@ Search = Callable[[list[tuple[int, int]], list[tuple[int, int]]], Path | None]
 
 
 def least_walk(
-    network: Network, search: Search, costs: tuple[float, float], start: Point, end: Point
+    network: Network, search: Search, cost_of: Callable[[Piece], float], start: Point, end: Point
 ) -> list[Piece] | None:
     """Return the least-cost walk from one point to another, or None if there is no walk.
 
-    `costs` are those of the whole links on which `start` and `end` lie.
+    `cost_of` prices the pieces of the links on which `start` and `end` lie. A piece that costs
+    `NEVER` or more is not used.
     """
-    leave, firsts = _connect_to_nodes(network, costs[0], start, is_start=True)
-    arrive, lasts = _connect_to_nodes(network, costs[1], end, is_start=False)
+    leave, firsts = _connect_to_nodes(network, cost_of, start, is_start=True)
+    arrive, lasts = _connect_to_nodes(network, cost_of, end, is_start=False)
     path = search(leave, arrive) if leave and arrive else None
     (link, begin), (last_link, until) = start, end
     if link == last_link and network.links.direction[link] * (until - begin) >= 0:
-        cost = abs(until - begin) * costs[0]
-        if path is None or cost <= path.cost:
+        cost = cost_of((link, begin, until))
+        if cost < NEVER and (path is None or cost <= path.cost):
             return [(link, begin, until)]
     if path is None:
         return None
@@ -42,7 +43,7 @@ def least_walk(
 
 
 def _connect_to_nodes(
-    network: Network, cost: float, point: Point, *, is_start: bool
+    network: Network, cost_of: Callable[[Piece], float], point: Point, *, is_start: bool
 ) -> tuple[list[tuple[int, int]], dict[int, Piece]]:
     """Connect a start or a destination to the nodes at both ends of its link.
 
@@ -54,9 +55,10 @@ def _connect_to_nodes(
     found, pieces = [], {}
     for node, fraction in ((links.target[link], 1.0), (links.source[link], 0.0)):
         begin, end = (at, fraction) if is_start else (fraction, at)
+        cost = cost_of((link, begin, end))
         # Never walk a one-way link in the forbidden direction. A point that lies exactly on a node
         # (end == begin) is connected to that node whatever the link's direction.
-        if links.direction[link] * (end - begin) >= 0:
-            found.append((node, round(abs(end - begin) * cost)))
+        if links.direction[link] * (end - begin) >= 0 and cost < NEVER:
+            found.append((node, round(cost)))
             pieces[node] = (link, begin, end)
     return found, pieces

@@ -59,12 +59,14 @@ _CODES = {
 }
 _NUMBER = r"-?[0-9]{1,9}(?:\.[0-9]{0,30})?(?:[eE]-?[0-9]{1,2})?"
 _PAIR = re.compile(f"({_NUMBER}),({_NUMBER})")
+_CIRCLE = re.compile(f"(?P<lon>{_NUMBER}),(?P<lat>{_NUMBER}),(?P<radius_m>{_NUMBER})")
 _POLYLINE = re.compile(r"polyline(6?)\(((?:[_-~]{0,6}[?-^])*)\)")
 _POLYLINE_NUMBER = re.compile(r"[_-~]*[?-^]")
 _RESPONSE_FIELDS = ("city", "local_time", "is_dark", "data_until", "notice", "much_safer_walk")
 _WALK_FIELDS = (
     *("label", "warning", "risk", "exposure", "covered_share"),
     *("isolated_m", "isolated_stretches", "fast_road_m", "unmarked_crossings"),
+    *("step_free_unknown_m", "keep_away_m"),
 )
 
 
@@ -222,6 +224,16 @@ def _radiuses(text: str, count: int) -> list[float]:
     return [math.inf if radius in ("", "unlimited") else float(radius) for radius in radiuses]
 
 
+def _circles(text: str) -> list[dict[str, float]]:
+    """Parse the `keep_away` option. Raises RequestError, which does not quote it."""
+    circles = []
+    for part in filter(None, text.split(";")):
+        if not (circle := _CIRCLE.fullmatch(part)):
+            raise _refusal("InvalidQuery", "keep_away: send lon,lat,radius;lon,lat,radius.")
+        circles.append({name: float(value) for name, value in circle.groupdict().items()})
+    return circles
+
+
 def _arguments(profile: str, positions: list[Position], options: dict[str, str]) -> dict[str, Any]:
     """Build the arguments of `safe_routes`. Unknown options are passed on in `guidance`, and the
     SQL function rejects them.
@@ -239,8 +251,13 @@ def _arguments(profile: str, positions: list[Position], options: dict[str, str])
     if "depart_at" in guidance:
         # A plus sign that the client did not encode arrives as a space.
         named["depart_at"] = re.sub(r"(:[0-9.]+) ([0-9:]+)$", r"\1+\2", guidance.pop("depart_at"))
-    if "max_detour" in guidance:
-        named["max_detour"] = guidance.pop("max_detour")
+    for name in ("max_detour", "walking_speed_mps"):
+        if name in guidance:
+            named[name] = guidance.pop(name)
+    if "step_free" in guidance:
+        named["step_free"] = _flag("step_free", guidance.pop("step_free"))
+    if "keep_away" in guidance:
+        named["keep_away"] = _circles(guidance.pop("keep_away"))
     if "avoid" in guidance:
         named["avoid"] = [street for street in guidance.pop("avoid").split(";") if street]
     return named

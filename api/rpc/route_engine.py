@@ -21,6 +21,7 @@ from api.callers.overload import NEVER_SHED, SHED
 from api.database.consistency import Position
 from api.database.servers import Servers
 from api.shared.errors import OverloadedError
+from common.graphs.limits import LONGEST_REQUEST
 
 _STATEMENTS = {
     name: (
@@ -165,7 +166,8 @@ class RouteEngine:
         raise OverloadedError
 
     async def _ask(self, question: bytes) -> bytes:
-        if (watched := self._connection) is None:
+        # The engine would hang up on a longer request, which ends everybody else's searches too.
+        if (watched := self._connection) is None or len(question) >= LONGEST_REQUEST:
             return _UNKNOWN
         try:
             line = self._idle.pop() if self._idle else await self._connect()

@@ -30,8 +30,11 @@ _PAGE = {"limit": {"type": "integer", "minimum": 1, "maximum": 100}}
 _POINTS = {"points": {**list_of(ref("Point")), "minItems": 1, "maxItems": 5000}}
 _POSITION = {**list_of(NUMBER), "minItems": 2, "maxItems": 2, "description": "[lon, lat]"}
 _REPORT_ROUTES = list_of(with_more(record(route=_ROUTE), at=TIME))
+_PACE = {"walking_speed_mps": {**NUMBER, "minimum": 0.3, "maximum": 2.5}}
+_NEEDS = {**_PACE, "keep_away": {**list_of(ref("KeepAway")), "maxItems": 10}}
 
 COMPONENTS: dict[str, Schema] = {
+    "KeepAway": record(lon=LON, lat=LAT, radius_m={**NUMBER, "minimum": 10, "maximum": 1000}),
     "LineString": geometry("LineString"),
     "Polygon": geometry("Polygon"),
     "Point": with_more(
@@ -52,9 +55,10 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     "check_in_by_link": {"answer": one_of("ok", "home", "more_time", "help")},
     "decide_incidents": {"state": one_of("accepted", "refused")},
     "extend_watch": {"expected_at": nullable(TIME)},
+    "help_nearby": _NEEDS,
     "my_alerts": _PAGE,
     "my_journeys": _PAGE,
-    "reachable_safely": {"minutes": {**NUMBER, "minimum": 1, "maximum": 60}},
+    "reachable_safely": {"minutes": {**NUMBER, "minimum": 1, "maximum": 60}, **_NEEDS},
     "record_alert_points": _POINTS,
     "record_points": _POINTS,
     "record_points_by_link": _POINTS,
@@ -79,12 +83,14 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
             "additionalProperties": False,
         },
     },
-    "route_safety": {"route": _ROUTE},
+    "route_safety": {"route": _ROUTE, **_PACE},
     "safe_routes": {
         "aversions": {**list_of(NUMBER), "maxItems": 5},
         "via": {**list_of(_POSITION), "maxItems": 8},
         "avoid": {**list_of(TEXT), "maxItems": 20},
+        **_NEEDS,
     },
+    "safest_departure": _NEEDS,
     "set_walk_note": {"note": nullable(TEXT)},
     "share_journey": {"precision": one_of("exact", "street", "area")},
     "update_contact": {"channel": _CHANNEL},
@@ -94,5 +100,6 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
         "still_after": nullable(SPAN),
         "deviation_m": nullable(NUMBER),
         "battery_floor": nullable(NUMBER),
+        **_PACE,
     },
 }

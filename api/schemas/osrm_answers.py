@@ -106,7 +106,15 @@ PATHS: dict[str, dict[str, Any]] = {
                 *(
                     {"name": name, "in": "query", "schema": schema}
                     for name, schema in (
-                        _OPTIONS | {"depart_at": TIME, "max_detour": NUMBER, "avoid": TEXT}
+                        _OPTIONS
+                        | {
+                            "depart_at": TIME,
+                            "max_detour": NUMBER,
+                            "avoid": TEXT,
+                            "walking_speed_mps": NUMBER,
+                            "step_free": FLAG,
+                            "keep_away": TEXT,
+                        }
                     ).items()
                 ),
             ],

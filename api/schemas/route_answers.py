@@ -35,9 +35,11 @@ _ISOLATION: dict[str, Any] = {
     "isolated_stretches": list_of(ref("IsolatedStretch")),
 }
 _TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
+_NEEDS = nullables(METRES, "step_free_unknown_m", "keep_away_m")
 _CAUTION = one_of(
     *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
     *("unknown", "partly_known", "unreliable", "untested", "more_crime", "slightly_more_crime"),
+    *("step_free_unknown", "step_free_old_map", "inside_keep_away", "approaches_keep_away"),
 )
 _ADVANTAGE = one_of("less_crime", "slightly_less_crime", "less_isolation", "less_traffic")
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
@@ -111,6 +113,7 @@ COMPONENTS: dict[str, Schema] = {
                 light_unknown_m=METRES,
                 **_ISOLATION,
                 **_TRAFFIC,
+                **_NEEDS,
                 forbidden_crossings=nullable(WHOLE),
                 method=TEXT,
                 steps=list_of(
@@ -172,6 +175,7 @@ COMPONENTS: dict[str, Schema] = {
     "Departure": record(
         depart_at=TIME,
         local_time=LOCAL,
+        **_NEEDS,
         length_m=METRES,
         duration_s=SECONDS,
         exposure=NUMBER,
@@ -204,6 +208,7 @@ COMPONENTS: dict[str, Schema] = {
                         record(
                             kind={"const": "area"},
                             streets_m=METRES,
+                            step_free_unknown_m=nullable(METRES),
                             covered_share=nullable(SHARE),
                         ),
                     ),

@@ -130,8 +130,11 @@ class Story:
         robin.call("help_nearby", lon=LON, lat=LAT, at=FRIDAY_NIGHT)
         robin.call("safe_routes", **TRIP, depart_at=FRIDAY_NIGHT, max_detour=0.2)
         robin.call("safe_routes", **TRIP, depart_at=FRIDAY_NIGHT, guidance=True)
-        robin.call("safest_departure", **TRIP, depart_at=FRIDAY_NIGHT)
-        robin.call("reachable_safely", lon=LON, lat=LAT, at=FRIDAY_NIGHT)
+        house = {"lon": TRIP["from_lon"], "lat": TRIP["from_lat"], "radius_m": 60}
+        needs = {"walking_speed_mps": 1, "step_free": True, "keep_away": [house]}
+        robin.call("safe_routes", **TRIP, depart_at=FRIDAY_NIGHT, **needs)
+        robin.call("safest_departure", **TRIP, depart_at=FRIDAY_NIGHT, **needs)
+        robin.call("reachable_safely", lon=LON, lat=LAT, at=FRIDAY_NIGHT, **needs)
         robin.call("route_safety", route=ROUTE, at=FRIDAY_NIGHT)
         robin.call("risk_at", lon=LON, lat=LAT, at=FRIDAY_NIGHT)
         crimes = robin.call("crimes_near", lon=LON, lat=LAT, radius_m=2000)["features"]

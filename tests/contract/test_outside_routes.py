@@ -130,6 +130,21 @@ def test_other_engines_walks_come_after_ours(caller: httpx.Client, trip: Trip) -
     assert answer.headers["cache-control"] == "no-store"
 
 
+def test_no_other_engine_is_asked_for_a_walk_that_it_would_get_wrong(
+    caller: httpx.Client, trip: Trip, engines: StandIn
+) -> None:
+    for needs in ({"step_free": True}, {"keep_away": [{"lon": 1, "lat": 1, "radius_m": 50}]}):
+        answer = caller.post(PATH, json=trip | needs)
+        assert "alternative 1" not in labels(answer)
+        assert "No other routing engine was asked" in answer.json()["notice"]
+    assert not engines.asked
+
+
+def test_other_engines_walks_are_timed_at_her_pace(caller: httpx.Client, trip: Trip) -> None:
+    found = caller.post(PATH, json=trip | {"walking_speed_mps": 0.5, "step_free": False}).json()
+    assert found["features"][2]["properties"]["duration_s"] == pytest.approx(2000, abs=3)
+
+
 def test_googles_duration_is_shown_but_its_route_is_not(
     caller: httpx.Client, trip: Trip, engines: StandIn
 ) -> None:

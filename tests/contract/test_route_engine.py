@@ -1,5 +1,6 @@
 """The API gives the same walks with the route engine as without it, even while the engine dies."""
 
+import asyncio
 import json
 import signal
 import socketserver
@@ -15,6 +16,8 @@ import psutil
 import psycopg
 import pytest
 
+from api.rpc.route_engine import RouteEngine
+from common.graphs.limits import LONGEST_REQUEST
 from ops.loading.demo import city as demo_city
 from ops.loading.streets import command as osm
 from tests.support.metrics import samples
@@ -90,6 +93,61 @@ def test_the_engine_returns_the_same_walks_as_postgresql(
         counted = httpx.get(f"http://127.0.0.1:{port}/metrics").text
     assert 'saferoute_routing_answers_total{outcome="found"} 5.0' in counted
     assert 'saferoute_routing_answers_total{outcome="left"} 0.0' in counted
+
+
+def test_a_place_to_keep_away_from_is_heeded_and_leaves_no_trace(
+    served: tuple[Api, psycopg.Connection], primary: Primary, folder: Path
+) -> None:
+    api, _ = served
+    usual = ask(api).json()["features"][0]
+    line = usual["geometry"]["coordinates"]
+    lon, lat = (float(f"{each:.4f}7654321") for each in line[len(line) // 2])
+    house = {"lon": lon, "lat": lat, "radius_m": 200}
+    trip = "{from_lon},{from_lat};{to_lon},{to_lat}?depart_at={depart_at}".format(**WALK)
+    url = f"{api.url}/route/v1/shortest/{trip}&walking_speed_mps=0.5&step_free=true"
+
+    def answers() -> str:
+        found = [
+            ask(api, keep_away=[house], step_free=True),
+            httpx.get(f"{url}&keep_away={lon},{lat},200"),
+            httpx.get(api.rpc("safe_routes"), params=WALK | {"keep_away": json.dumps([house])}),
+            httpx.get(f"{url}&keep_away={lon},{lat}"),
+            httpx.get(f"{url}&keep_away={lon},{lat},1"),
+            httpx.get(api.rpc("safe_routes"), params=WALK | {"keep_away": f"[{lon}x"}),
+            ask(api, keep_away=[house | {"lat": 91}]),
+            ask(api, keep_away=f"{lon},{lat}"),
+            ask(api, keep_away=[house], max_detour="far"),
+            ask(api, keep_away=[house], unknown=1),
+        ]
+        assert [each.is_client_error for each in found] == [False] * 3 + [True] * 7
+        assert {each.headers["cache-control"] for each in found[:3]} == {"no-store"}
+        metres = found[0].json()["features"][0]["properties"]["length_m"]
+        assert metres > usual["properties"]["length_m"]
+        assert found[1].json()["routes"][0]["duration"] == pytest.approx(2 * metres, abs=1)
+        return "".join(each.text for each in found)
+
+    written = answers()
+    with engine(primary, "walks", folder):
+        eventually(lambda: is_up(api))
+        written += answers()
+    for log in (api.log, folder / "routing.log", primary.server.log):
+        written += log.read_text()
+    assert "7654321" not in written
+
+
+def test_a_request_that_is_too_long_for_the_engine_leaves_it_connected(
+    served: tuple[Api, psycopg.Connection], primary: Primary, folder: Path
+) -> None:
+    async def send() -> None:
+        client = RouteEngine(None, folder / "routing.sock", 1)
+        client.open()
+        await asyncio.to_thread(eventually, lambda: client.is_up)
+        assert await client._ask(b" " * 2 * LONGEST_REQUEST) == b"null"
+        assert client.is_up
+        await client.close()
+
+    with engine(primary, "walks", folder):
+        asyncio.run(send())
 
 
 def test_osrm_routes_are_the_same_with_the_engine(

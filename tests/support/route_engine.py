@@ -17,6 +17,8 @@ from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo
 from tests.support.waiting import eventually
 
+_JSON = ("via", "guidance", "keep_away", "route")
+
 
 @contextmanager
 def engine(
@@ -76,11 +78,14 @@ def known(connection: psycopg.Connection) -> Engine:
     return engine
 
 
-def by_engine(connection: psycopg.Connection, engine: Engine, arguments: dict[str, Any]) -> Any:
+def by_engine(
+    connection: psycopg.Connection, engine: Engine, arguments: dict[str, Any], part: str = "walks"
+) -> Any:
     """Compute the API's response with the route engine. Return None if the engine cannot answer and
     PostgreSQL would have to search instead.
     """
-    plan, tell = "select routing.plan_walks(%s)::text", "select routing.format_walks(%s, %s)::json"
+    plan = f"select routing.plan_{part}(%s)::text"
+    tell = f"select routing.format_{part}(%s, %s)::json"
     question = connection.execute(plan, [json.dumps(arguments)]).fetchone()[0]
     found = engine.answer(question.encode())
     if found == UNKNOWN:
@@ -88,6 +93,12 @@ def by_engine(connection: psycopg.Connection, engine: Engine, arguments: dict[st
     return connection.execute(tell, [question, found.decode()]).fetchone()[0]
 
 
-def by_postgresql(connection: psycopg.Connection, arguments: dict[str, Any]) -> Any:
+def by_postgresql(
+    connection: psycopg.Connection, arguments: dict[str, Any], function: str = "safe_routes"
+) -> Any:
     names = ", ".join(f"{name} => %({name})s" for name in arguments)
-    return connection.execute(f"select api.safe_routes({names})", arguments).fetchone()[0]
+    values = {
+        name: json.dumps(value) if name in _JSON and not isinstance(value, str) else value
+        for name, value in arguments.items()
+    }
+    return connection.execute(f"select api.{function}({names})", values).fetchone()[0]

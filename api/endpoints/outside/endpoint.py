@@ -26,6 +26,7 @@ from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError
 PATH = "/outside-routes"
 _NO_STREETS = ("SR011", "SR014")
 _GOOGLE_ALONE = "There are no streets of ours: the walk is Google's, and its risk is unknown."
+_OURS_ALONE = "No other routing engine was asked, because it would ignore step_free and keep_away."
 
 
 class OutsideRoutes:
@@ -83,6 +84,8 @@ class OutsideRoutes:
         If our map does not cover the trip, return only Google's route. If Google has no route
         either, raise the error of our own search.
         """
+        if named.get("step_free") not in (None, False, "false") or named.get("keep_away"):
+            return _merge(_parsed(await search()), {"notice": _OURS_ALONE, "features": []})
         trip = _trip(named)
         # The coordinates are invalid. Run only our own search, which reports the error.
         if trip is None:

@@ -10,6 +10,12 @@ class Error(TypedDict):
     hint: str | None
 
 
+class KeepAway(TypedDict):
+    lon: float
+    lat: float
+    radius_m: float
+
+
 class LineString(TypedDict):
     type: Literal["LineString"]
     coordinates: list[list[float]]
@@ -593,6 +599,10 @@ class Properties(TypedDict):
             "untested",
             "more_crime",
             "slightly_more_crime",
+            "step_free_unknown",
+            "step_free_old_map",
+            "inside_keep_away",
+            "approaches_keep_away",
         ]
     ]
     advantages: list[Literal["less_crime", "slightly_less_crime", "less_isolation", "less_traffic"]]
@@ -614,6 +624,8 @@ class Properties(TypedDict):
     isolated_stretches: list[IsolatedStretch]
     fast_road_m: float | None
     unmarked_crossings: int | None
+    step_free_unknown_m: float | None
+    keep_away_m: float | None
     forbidden_crossings: int | None
     method: str
     steps: list[Step1]
@@ -663,6 +675,8 @@ class Routes(TypedDict):
 class Departure(TypedDict):
     depart_at: str
     local_time: str
+    step_free_unknown_m: float | None
+    keep_away_m: float | None
     length_m: float
     duration_s: float
     exposure: float
@@ -692,6 +706,7 @@ class Geometry4(TypedDict):
 class Properties1(TypedDict):
     kind: Literal["area"]
     streets_m: float
+    step_free_unknown_m: float | None
     covered_share: float | None
 
 
@@ -1335,6 +1350,9 @@ class HelpNearbyArguments(TypedDict):
     lon: float
     lat: float
     at: NotRequired[str | None]
+    walking_speed_mps: NotRequired[float | None]
+    step_free: NotRequired[bool]
+    keep_away: NotRequired[list[KeepAway] | None]
 
 
 class JourneyTrackArguments(TypedDict):
@@ -1470,6 +1488,9 @@ class ReachableSafelyArguments(TypedDict):
     lat: float
     minutes: NotRequired[float]
     at: NotRequired[str | None]
+    walking_speed_mps: NotRequired[float | None]
+    step_free: NotRequired[bool]
+    keep_away: NotRequired[list[KeepAway] | None]
 
 
 class RecordAlertPointsArguments(TypedDict):
@@ -1622,6 +1643,7 @@ class RouteAnalysisArguments(TypedDict):
 class RouteSafetyArguments(TypedDict):
     route: LineString | str
     at: NotRequired[str | None]
+    walking_speed_mps: NotRequired[float | None]
 
 
 ViaItem: TypeAlias = list[float]
@@ -1652,6 +1674,9 @@ class SafeRoutesArguments(TypedDict):
     via: NotRequired[list[ViaItem] | None]
     avoid: NotRequired[list[str] | None]
     guidance: NotRequired[Guidance | bool | None]
+    walking_speed_mps: NotRequired[float | None]
+    step_free: NotRequired[bool]
+    keep_away: NotRequired[list[KeepAway] | None]
 
 
 class SafestDepartureArguments(TypedDict):
@@ -1662,6 +1687,9 @@ class SafestDepartureArguments(TypedDict):
     depart_at: NotRequired[str | None]
     hours: NotRequired[int]
     max_detour: NotRequired[float | None]
+    walking_speed_mps: NotRequired[float | None]
+    step_free: NotRequired[bool]
+    keep_away: NotRequired[list[KeepAway] | None]
 
 
 class SafetyCheckAnswer(TypedDict):
@@ -1779,6 +1807,7 @@ class WatchJourneyArguments(TypedDict):
     starts_at: NotRequired[str | None]
     tell_arrival: NotRequired[bool]
     still_after: NotRequired[str | None]
+    walking_speed_mps: NotRequired[float | None]
 
 
 class Contact1(TypedDict):
@@ -1860,6 +1889,7 @@ class Checks(TypedDict):
     starts_at: NotRequired[str | None]
     tell_arrival: NotRequired[bool]
     still_after: NotRequired[str | None]
+    walking_speed_mps: NotRequired[float | None]
 
 
 class Sos(TypedDict):

@@ -60,7 +60,8 @@ def maps(_: Settings) -> Verdicts:
         city = shlex.quote(name)
         yield (
             "warning",
-            f"an earlier release imported the map of {name}, so it lacks the newer ratings: run "
+            f"an earlier release imported the map of {name}, so it lacks the newer ratings, and "
+            "step-free walks may pass stiles and raised kerbs: run "
             f"`saferoute cities add {city}` or `saferoute import osm FILE --city {city}`",
         )
 

@@ -124,6 +124,7 @@ def test_the_log_holds_no_positions_tokens_or_addresses(caller: httpx.Client, fr
     }
     caller.get("/rpc/crimes_near?lon=7.4216&lat=43.7384", headers=secrets)
     caller.get("/rpc/+447700900123", headers={"X-Request-Id": "logged-2"})
+    caller.get("/route/v1/safest/1,1;2,2?keep_away=7.4216,43.7384,50")
     signed = {"Authorization": "Bearer secret", "X-Request-Id": "logged-3"}
     caller.get("/rpc/echo?words=43.7384", headers=signed)
     line = front.logged("logged-1")

@@ -95,4 +95,6 @@ def test_maps_of_an_older_importer_are_named(db, town, monkeypatch):
     osm.load(conninfo(db), town, "Town")
     assert outdated() == [False]
     db.execute("update core.cities set reader_version = null, has_traffic_tags = null")
-    assert "an earlier release imported the map of Town" in " ".join(run("check").split())
+    report = " ".join(run("check").split())
+    assert "an earlier release imported the map of Town" in report
+    assert "step-free walks may pass stiles" in report

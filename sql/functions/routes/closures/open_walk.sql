@@ -7,7 +7,7 @@ create or replace function core.open_walk(
     p_to_at point,
     p_at timestamptz,
     p_aversion float8,
-    p_least_m float8,
+    p_straight_m float8,
     out arcs bigint[],
     out nodes bigint[],
     out cost float8
@@ -16,7 +16,7 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_when constant record := core.walk_minutes(p_city_id, p_at, greatest(p_least_m, p_from_at <-> p_to_at));
+    v_when constant record := core.walk_minutes(p_city_id, p_at, coalesce(nullif(p_straight_m, 0), p_from_at <-> p_to_at));
     v_free_m float8 := 0;
     v_is_on_closed_way boolean;
     v_allowed text;
@@ -43,5 +43,5 @@ end
 $$;
 
 comment on function core.open_walk(integer, text, bigint, point, bigint, point, timestamptz, float8, float8) is
-'Run core.least_cost_walk without the ways and gates that are closed during the walk. Its duration is estimated from the straight line between the two points, or from p_least_m if that is longer. If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
+'Run core.least_cost_walk without the ways and gates that are closed during the walk. Its duration is estimated from p_straight_m, as in core.trip, or if that is 0 from the straight line between the two points. If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
 grant execute on function core.open_walk(integer, text, bigint, point, bigint, point, timestamptz, float8, float8) to saferoute_api;

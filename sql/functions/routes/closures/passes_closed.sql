@@ -1,12 +1,12 @@
 create or replace function core.passes_closed(
-    p_city core.cities, p_line geometry, p_ours geometry, p_at timestamptz
+    p_city core.cities, p_line geometry, p_ours geometry, p_at timestamptz, p_speed_mps float8 default null
 ) returns boolean
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 select exists (
     select from (values (st_startpoint(p_ours)::point, st_endpoint(p_ours)::point)) as o (from_at, to_at)
-    cross join core.walk_minutes(p_city.city_id, p_at, o.from_at <-> o.to_at) as w
+    cross join core.walk_minutes(p_city.city_id, p_at, core.usual_metres(o.from_at <-> o.to_at, p_speed_mps)) as w
     cross join (
         select distinct n.edge_id, n.source, n.target
         from st_subdivide(p_line, 16) as piece
@@ -33,6 +33,6 @@ select exists (
 )
 $$;
 
-comment on function core.passes_closed(core.cities, geometry, geometry, timestamptz) is
+comment on function core.passes_closed(core.cities, geometry, geometry, timestamptz, float8) is
 'Returns whether a route that starts at p_at passes a closed gate or way. Closures that our own route p_ours also passes do not count, because a walker who starts inside a closed area must be allowed to leave it. Both lines are in metres of the city''s UTM zone.';
-grant execute on function core.passes_closed(core.cities, geometry, geometry, timestamptz) to saferoute_tasks;
+grant execute on function core.passes_closed(core.cities, geometry, geometry, timestamptz, float8) to saferoute_tasks;

@@ -5,5 +5,5 @@ select 1.33::float8
 $$;
 
 comment on function core.walking_speed() is
-'Returns the walking speed for all durations, in metres per second: 4.8 km/h, an unhurried adult. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the default walking speed, in metres per second: 4.8 km/h, an unhurried adult. The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.walking_speed() to saferoute_api, saferoute_tasks;

@@ -3,6 +3,7 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_trip constant core.trip := p_trips[1];
     v_city constant core.cities := (select c from core.cities as c where c.city_id = p_trips[1].city_id);
     v_start constant geometry := (select st_startpoint(e.geom) from core.road_edges as e where e.edge_id = p_trips[1].edge_ids[1]);
     -- Never advise waiting for a morning hour before 06:00, because the streets are empty until then even if the sun is
@@ -15,16 +16,19 @@ begin
     return (
         with departures as (
             select n, p_trips[n].depart_at as depart_at, p_walks[n].length_m as length_m, r.*,
-                p_trips[n].is_dark is true or core.is_dark(v_start, p_trips[n].depart_at, p_walks[n].length_m) as is_dark,
+                p_trips[n].is_dark is true or core.is_dark(
+                    v_start, p_trips[n].depart_at, core.usual_metres(p_walks[n].length_m, v_trip.speed_mps)) as is_dark,
+                k.step_free_unknown_m, k.keep_away_m, k.warning,
                 extract(hour from p_trips[n].depart_at at time zone v_city.time_zone) as hour
             from generate_subscripts(p_trips, 1) as n
             cross join lateral core.walk_exposure(p_walks[n], p_trips[n].depart_at) as r
+            cross join lateral core.needs_report(v_trip, p_walks[n]) as k
             where p_walks[n].edge_ids is not null
         ),
 
         described as (
             select
-                d.n, d.known_m, d.exposure_m + case when d.is_dark then d.penalty_m else 0 end as cost,
+                d.n, d.warning, d.known_m, d.exposure_m + case when d.is_dark then d.penalty_m else 0 end as cost,
                 -- Do not advise waiting until a time between midnight and sunrise. Few crimes happen then because few
                 -- people are out, which does not make a walker safer.
                 d.n = 1 or d.hour >= 12 or d.hour >= v_morning and not core.is_dark(v_start, d.depart_at) as is_advisable,
@@ -32,9 +36,11 @@ begin
                     'depart_at', d.depart_at,
                     'local_time', to_char(d.depart_at at time zone v_city.time_zone, 'YYYY-MM-DD"T"HH24:MI'),
                     'length_m', round(d.length_m::numeric, 1),
-                    'duration_s', round((d.length_m / core.walking_speed())::numeric),
+                    'duration_s', round((d.length_m / v_trip.speed_mps)::numeric),
                     'exposure', round(d.exposure_m::numeric, 1),
                     'isolated_m', core.rounded(d.isolated_m, 0.1),
+                    'step_free_unknown_m', d.step_free_unknown_m,
+                    'keep_away_m', d.keep_away_m,
                     'is_dark', d.is_dark,
                     'covered_share', round((d.known_m / nullif(d.length_m, 0))::numeric, 4)) as walk
             from departures as d
@@ -48,7 +54,8 @@ begin
             'notice', nullif(concat_ws(' ', core.violence_notice(v_city.city_id, v_streets), case
                 when coalesce(max(t.known_m), 0) = 0 then 'No source of crime data covers this walk: no hour is known to be safer.'
                 when not bool_or(t.is_advisable) then 'The way is closed now, and opens only between midnight and sunrise: no hour is advised.'
-            end), ''),
+            end, v_trip.needs_notice, case when v_trip.is_step_free then core.ends_notice(v_trip) end,
+            (array_agg(t.warning order by t.n))[1]), ''),
             'departures', coalesce(json_agg(t.walk order by t.n), '[]'))
         from described as t
     );

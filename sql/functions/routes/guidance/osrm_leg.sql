@@ -1,4 +1,6 @@
-create or replace function core.osrm_leg(p_segments core.walk_segment[], p_steps text, p_annotations jsonb) returns text
+create or replace function core.osrm_leg(
+    p_segments core.walk_segment[], p_steps text, p_annotations jsonb, p_speed_mps float8
+) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -7,7 +9,7 @@ declare
     v_end constant core.walk_segment := p_segments[cardinality(p_segments)];
     v_starts_m constant float8 := p_segments[1].starts_m;
     v_ends_m constant float8 := v_end.starts_m + v_end.length_m;
-    v_duration constant numeric := core.rounded(v_ends_m / core.walking_speed(), 0.1) - core.rounded(v_starts_m / core.walking_speed(), 0.1);
+    v_duration constant numeric := core.rounded(v_ends_m / p_speed_mps, 0.1) - core.rounded(v_starts_m / p_speed_mps, 0.1);
     v_names text[] := '{}';
     v_lengths_m float8[];
     v_first integer := 1;
@@ -37,9 +39,9 @@ begin
         from json_each((
             select json_build_object(
                 'distance', array_agg(core.rounded(s.length_m, 0.01)),
-                'duration', array_agg(core.rounded(s.length_m / core.walking_speed(), 0.01)),
-                'weight', array_agg(core.rounded(s.length_m / core.walking_speed(), 0.01)),
-                'speed', array_agg(core.walking_speed()),
+                'duration', array_agg(core.rounded(s.length_m / p_speed_mps, 0.01)),
+                'weight', array_agg(core.rounded(s.length_m / p_speed_mps, 0.01)),
+                'speed', array_agg(p_speed_mps),
                 'risk', array_agg(core.rounded(s.risk, 0.0001)),
                 'isolation', array_agg(core.rounded(s.isolation, 0.01)),
                 -- Offer a dummy congestion value, because Mapbox's and MapLibre's SDKs request it by default.
@@ -54,6 +56,6 @@ begin
 end
 $$;
 
-comment on function core.osrm_leg(core.walk_segment[], text, jsonb) is
+comment on function core.osrm_leg(core.walk_segment[], text, jsonb, float8) is
 'Builds OSRM''s RouteLeg for the segments from one stop to the next, as JSON text. p_steps comes from core.osrm_steps, and p_annotations lists the annotations to include.';
-grant execute on function core.osrm_leg(core.walk_segment[], text, jsonb) to saferoute_api;
+grant execute on function core.osrm_leg(core.walk_segment[], text, jsonb, float8) to saferoute_api;

@@ -52,9 +52,9 @@ begin
             v_steps := core.osrm_steps(
                 v_own, v_ends,
                 core.walk_maneuvers(v_own, v_points, v_metres, core.requested_stop(p_options, v_n), v_line),
-                case when v_n = cardinality(p_stops) then 'destination' else 'stop' end, p_options, p_words);
+                case when v_n = cardinality(p_stops) then 'destination' else 'stop' end, p_options, p_words, p_trip.speed_mps);
         end if;
-        v_legs := coalesce(v_legs || ',', '') || core.osrm_leg(v_own, v_steps, p_options -> 'annotations');
+        v_legs := coalesce(v_legs || ',', '') || core.osrm_leg(v_own, v_steps, p_options -> 'annotations', p_trip.speed_mps);
         v_corners := coalesce(v_corners, array[st_setsrid(v_points[1]::geometry, 4326)]) || v_ends;
         v_walked_m := v_metres[cardinality(v_metres)];
         v_leg_start := v_walked + 1;
@@ -67,7 +67,7 @@ begin
     if p_options ->> 'overview' = 'simplified' then
         v_line := st_simplify(v_line, 0.00002, true);  -- The tolerance is about 2 m.
     end if;
-    v_duration := core.rounded(v_walked_m / core.walking_speed(), 0.1);
+    v_duration := core.rounded(v_walked_m / p_trip.speed_mps, 0.1);
     return concat(
         '{"distance":', core.rounded(v_walked_m, 0.1), ',"duration":', v_duration, ',"weight":', v_duration,
         ',"weight_name":"duration","voiceLocale":', p_options -> 'language', ',"legs":[', v_legs, ']',

@@ -1,5 +1,6 @@
 create or replace function core.osrm_steps(
-    p_segments core.walk_segment[], p_ends geometry[], p_maneuvers core.maneuver[], p_goal text, p_options jsonb, p_words jsonb
+    p_segments core.walk_segment[], p_ends geometry[], p_maneuvers core.maneuver[], p_goal text, p_options jsonb, p_words jsonb,
+    p_speed_mps float8
 ) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -21,7 +22,7 @@ declare
     v_starts_m numeric;
     v_starts_s numeric;
     v_ends_m numeric := core.rounded(p_segments[1].starts_m, 0.1);
-    v_ends_s numeric := core.rounded(p_segments[1].starts_m / core.walking_speed(), 0.1);
+    v_ends_s numeric := core.rounded(p_segments[1].starts_m / p_speed_mps, 0.1);
     v_until_m float8;
     v_known_m float8;
     v_exposure_m float8;
@@ -80,7 +81,7 @@ begin
         v_starts_m := v_ends_m;
         v_starts_s := v_ends_s;
         v_ends_m := core.rounded(v_until_m, 0.1);
-        v_ends_s := core.rounded(v_until_m / core.walking_speed(), 0.1);
+        v_ends_s := core.rounded(v_until_m / p_speed_mps, 0.1);
         v_at := p_segments[v_this.segment].from_at;
         v_line := st_makeline(array[st_point(v_at[0], v_at[1], 4326)] || p_ends[v_this.segment:v_last]);
         v_banner_clause := case v_count - v_n
@@ -120,6 +121,8 @@ begin
 end
 $$;
 
-comment on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) is
+comment on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb, float8) is
 'Build OSRM''s steps for the segments of one leg, as JSON text. A step''s banners and announcements describe the maneuver at its end. p_ends holds the end of each segment, and p_goal is "stop" or "destination". p_options is the result of core.guidance_options plus "warnings", the isolated stretches to announce. p_words holds the phrases of the chosen language.';
-grant execute on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) to saferoute_api;
+grant execute on function core.osrm_steps(
+    core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb, float8
+) to saferoute_api;

@@ -1,5 +1,6 @@
 create or replace function core.help_nearby(
-    p_position geometry, p_at timestamptz, p_places core.help_place[] default null, p_routes json[] default null
+    p_position geometry, p_at timestamptz, p_needs core.walker_needs, p_places core.help_place[] default null,
+    p_routes json[] default null
 ) returns json
 language plpgsql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -22,14 +23,14 @@ begin
     perform core.snap_position(v_city, p_position);
     v_facts := core.city_facts(v_city);
     v_local := p_at at time zone v_city.time_zone;
-    foreach v_place in array coalesce(p_places, core.help_places(v_city, p_position, p_at)) loop
+    foreach v_place in array coalesce(p_places, core.help_places(v_city, p_position, p_at, p_needs)) loop
         v_n := v_n + 1;
         exit when cardinality(v_places) = 6;
         begin
             -- Take the last route of the response. There is usually only one. After dark and without crime data there
             -- may be two, and the last one avoids isolated ways.
             select * into v_answer
-            from json_to_record(coalesce(p_routes[v_n], core.safe_routes(core.help_wish(p_position, v_place, p_at))))
+            from json_to_record(coalesce(p_routes[v_n], core.safe_routes(core.help_wish(p_position, v_place, p_at, p_needs))))
                 as a (features json, start_distance_m numeric, end_distance_m numeric, start_obstacle text, end_obstacle text);
             v_walk := v_answer.features -> -1;
         exception
@@ -64,11 +65,17 @@ begin
         'city', v_city.name,
         'local_time', to_char(v_local, 'YYYY-MM-DD"T"HH24:MI'),
         'emergency_number', v_facts.emergency_number,
-        'notice', case
+        'notice', nullif(concat_ws(' ', case
             when cardinality(v_places) = 0 then 'The map shows no place within 2 km that may be open. There may be places that it lacks.'
             when not exists (select from unnest(v_places) as p where p ->> 'status' = 'open')
                 then 'No place within 2 km is known to be open. The opening hours of these places are unknown.'
-        end,
+        end, case when p_needs.is_step_free or p_needs.keep_away is not null then concat_ws(' ',
+            case when p_needs.is_step_free then 'Places without a step-free way are left out.' end,
+            case when p_needs.keep_away is not null then 'Places in or behind an area to keep away from may be left out.' end,
+            core.needs_notice(
+                p_needs, array[(core.nearest_street(v_city, p_position)).edge_id],
+                core.circles_on_map(array[v_city], p_needs.keep_away)))
+        end), ''),
         'places', (
             select coalesce(json_agg(p order by p ->> 'status', (p ->> 'length_m')::float8), '[]') from unnest(v_places) as p
         )
@@ -76,6 +83,8 @@ begin
 end
 $$;
 
-comment on function core.help_nearby(geometry, timestamptz, core.help_place[], json[]) is
+comment on function core.help_nearby(geometry, timestamptz, core.walker_needs, core.help_place[], json[]) is
 'Builds the response of api.help_nearby for a position (EPSG:4326) at a time. A caller that already has core.help_places, or the responses of api.safe_routes for some of them, passes these. Raises SR014 if the position is in no imported city, and SR011 if no street is near.';
-grant execute on function core.help_nearby(geometry, timestamptz, core.help_place[], json[]) to saferoute_api;
+grant execute on function core.help_nearby(
+    geometry, timestamptz, core.walker_needs, core.help_place[], json[]
+) to saferoute_api;

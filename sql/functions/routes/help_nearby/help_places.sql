@@ -1,4 +1,6 @@
-create or replace function core.help_places(p_city core.cities, p_position geometry, p_at timestamptz) returns core.help_place[]
+create or replace function core.help_places(
+    p_city core.cities, p_position geometry, p_at timestamptz, p_needs core.walker_needs
+) returns core.help_place[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -34,10 +36,15 @@ begin
                 order by p.help_kind collate "C", p.name collate "C", d.x, d.y, p.open_minutes is null, open_min desc nulls last, d.metres
             ) as n
             where n.metres > v_inner_m and n.metres <= v_outer_m and case
-                when n.open_min is not null then n.open_min * 60 > n.metres / core.walking_speed()
+                when n.open_min is not null then n.open_min * 60 > n.metres / p_needs.speed_mps
                 -- At night, a florist without hours is as good as closed.
                 else n.help_kind <> 'shop' or n.kind in ('convenience', 'fuel') or extract(hour from v_local) between 7 and 20
-            end);
+            end and (p_needs.keep_away is null or n.help_kind in ('police', 'hospital') or not exists (
+                -- A walker who is inside a circle still gets the places that are farther from its centre than she is.
+                select from unnest(p_needs.keep_away) as k (place)
+                where core.metres_apart(center(k.place)::geometry, n.geom)
+                    < least(radius(k.place), core.metres_apart(center(k.place)::geometry, p_position))
+            )));
         v_open := (select count(f.open_min) from unnest(v_found) as f);
         v_missing := array(select unnest(v_missing) except select f.kind from unnest(v_found) as f);
         exit when v_open >= v_most and v_missing = '{}';
@@ -56,6 +63,6 @@ begin
 end
 $$;
 
-comment on function core.help_places(core.cities, geometry, timestamptz) is
-'Returns the nine most useful places within 2 km of a position (EPSG:4326) that may be open on arrival, best first.';
-grant execute on function core.help_places(core.cities, geometry, timestamptz) to saferoute_api;
+comment on function core.help_places(core.cities, geometry, timestamptz, core.walker_needs) is
+'Returns the nine most useful places within 2 km of a position (EPSG:4326) that may be open on arrival, best first. Near a place to keep away from, only police and hospitals count.';
+grant execute on function core.help_places(core.cities, geometry, timestamptz, core.walker_needs) to saferoute_api;

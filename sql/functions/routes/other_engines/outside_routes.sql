@@ -13,6 +13,7 @@ declare
     v_shortest constant json := case when (v_first -> 'properties' ->> 'aversion')::float8 = 0 then v_first -> 'properties' end;
     v_line constant geometry := st_geomfromgeojson(v_first -> 'geometry');
     v_at constant timestamptz := (p_ours ->> 'local_time')::timestamp at time zone (p_ours ->> 'time_zone');
+    v_speed_mps constant float8 := (p_ours ->> 'walking_speed_mps')::float8;
     v_city core.cities;
     v_ours geometry[];
     v_theirs geometry[];
@@ -45,12 +46,12 @@ begin
         -- MATERIALIZED rates each walk once. Without it, the rating is repeated for each figure, which takes five times
         -- as long.
         offered as materialized (
-            select w.line, core.line_safety(v_city, w.line, v_at) as safety
+            select w.line, core.line_safety(v_city, w.line, v_at, v_speed_mps) as safety
             from walks as w
             where not exists (select from unnest(v_ours) as o (line_m) where st_hausdorffdistance(o.line_m, w.line_m) < v_alike_m)
                 and not exists (
                     select from walks as o where o.nth < w.nth and st_hausdorffdistance(o.line_m, w.line_m) < v_alike_m)
-                and not core.passes_closed(v_city, w.line_m, v_ours[1], v_at)
+                and not core.passes_closed(v_city, w.line_m, v_ours[1], v_at, v_speed_mps)
         ),
 
         rated as (
@@ -79,7 +80,7 @@ begin
                 'source', p_source,
                 'attribution', p_attribution,
                 'length_m', r.length_m,
-                'duration_s', round((r.length_m / core.walking_speed())::numeric),
+                'duration_s', round((r.length_m / v_speed_mps)::numeric),
                 'exposure', r.exposure,
                 'risk', r.risk,
                 'length_diff_m', r.length_m - (v_shortest ->> 'length_m')::numeric,

@@ -1,4 +1,6 @@
-create or replace function core.line_safety(p_city core.cities, p_line geometry, p_at timestamptz) returns json
+create or replace function core.line_safety(
+    p_city core.cities, p_line geometry, p_at timestamptz, p_speed_mps float8 default null
+) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -42,7 +44,7 @@ begin
             'geometry', st_asgeojson(s.geom, 6)::json) order by s.segment) as segments
     into v_line
     from segments as s;
-    v_is_dark := core.is_dark(st_startpoint(p_line), p_at, v_line.length_m);
+    v_is_dark := core.is_dark(st_startpoint(p_line), p_at, core.usual_metres(v_line.length_m, p_speed_mps));
     v_isolated := core.isolated_stretches(v_line.isolated_legs, v_line.isolated_m, v_is_dark);
     if v_is_dark then
         v_kept := 1 - greatest(least(1, v_line.isolated_m / v_line.length_m), least(v_most_lost, v_line.isolated_m / v_spoiling_m));
@@ -77,6 +79,8 @@ begin
 end
 $$;
 
-comment on function core.line_safety(core.cities, geometry, timestamptz) is
+comment on function core.line_safety(core.cities, geometry, timestamptz, float8) is
 'Builds the response of api.route_safety for a line (EPSG:4326) in a city.';
-grant execute on function core.line_safety(core.cities, geometry, timestamptz) to saferoute_api, saferoute_tasks;
+grant execute on function core.line_safety(
+    core.cities, geometry, timestamptz, float8
+) to saferoute_api, saferoute_tasks;

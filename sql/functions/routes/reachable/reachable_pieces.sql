@@ -1,5 +1,6 @@
 create or replace function core.reachable_pieces(
-    p_city core.cities, p_edge_id bigint, p_fraction float8, p_minutes float8, p_at timestamptz, p_is_dark boolean
+    p_city core.cities, p_edge_id bigint, p_fraction float8, p_minutes float8, p_at timestamptz, p_is_dark boolean,
+    p_speed_mps float8, p_is_step_free boolean, p_circles circle[]
 )
 returns table (edge_id bigint, begins float8, ends float8, length_m float8, risk float8, is_known boolean, starts_m float8, chord lseg)
 language plpgsql stable strict parallel safe security invoker
@@ -9,10 +10,13 @@ set enable_mergejoin = 'off'
 set jit = 'off'
 as $$
 declare
-    v_reach_m constant float8 := p_minutes * 60 * core.walking_speed();
+    v_reach_m constant float8 := p_minutes * 60 * p_speed_mps;
     v_at constant point := core.link_point(p_edge_id, p_fraction);
     v_bounds constant box := box(v_at + point(v_reach_m, v_reach_m), v_at - point(v_reach_m, v_reach_m));
     v_estate constant integer := (select coalesce(l.estate, 0) from core.road_links as l where l.edge_id = p_edge_id);
+    v_barred constant bigint[] := core.edges_into(array[p_city.city_id], p_city.utm_srid, p_circles)
+        || case when p_is_step_free then core.step_barriers(p_city.city_id) end;
+    v_free constant record := core.free_stretch(p_edge_id, p_fraction, p_city.utm_srid, p_circles);
     -- Vertex -1 is the start. Include the arcs along the start's own link even if that link is risky, because the
     -- walker is already on it.
     v_arcs constant text := format(
@@ -20,14 +24,16 @@ declare
         select edge_id as id, source, target, case when direction >= 0 then length_m else -1 end as cost,
             case when direction <= 0 then length_m else -1 end as reverse_cost
         from core.safe_links(%s, %L, %L, %L, %7$L, %8$L)
+        where edge_id <> all(%9$L::bigint[])
         union all
-        select -1, -1, target, case when walkable_direction >= 0 then (1 - %5$L::float8) * length_m else -1 end, -1
+        select -1, -1, target, case when walkable_direction >= 0 and %11$s = 1 then (1 - %5$L::float8) * length_m else -1 end, -1
         from core.road_links where edge_id = %6$s
         union all
-        select -2, -1, source, case when walkable_direction <= 0 then %5$L::float8 * length_m else -1 end, -1
+        select -2, -1, source, case when walkable_direction <= 0 and %10$s = 0 then %5$L::float8 * length_m else -1 end, -1
         from core.road_links where edge_id = %6$s
         $query$,
-        p_city.city_id, v_bounds, p_at, p_minutes, p_fraction, p_edge_id, p_is_dark, v_estate);
+        p_city.city_id, v_bounds, p_at, p_minutes, p_fraction, p_edge_id, p_is_dark, v_estate, v_barred,
+        v_free.begins, v_free.ends);
 begin
     return query
     with reached as materialized (
@@ -43,6 +49,7 @@ begin
         left join reached as s on s.node = l.source and l.direction >= 0
         left join reached as t on t.node = l.target and l.direction <= 0
         where l.edge_id <> p_edge_id and (s.node is not null or t.node is not null)
+            and l.edge_id not in (select unnest(v_barred))
         offset 0
     ),
 
@@ -56,8 +63,8 @@ begin
         union all
         select l.edge_id, l.length_m, lseg(l.source_at, l.target_at), core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk),
             l.all_density is not null, 0,
-            case when l.walkable_direction <= 0 then greatest(0, p_fraction - v_reach_m / l.length_m) else p_fraction end,
-            case when l.walkable_direction >= 0 then least(1, p_fraction + v_reach_m / l.length_m) else p_fraction end
+            case when l.walkable_direction <= 0 then greatest(v_free.begins, p_fraction - v_reach_m / l.length_m) else p_fraction end,
+            case when l.walkable_direction >= 0 then least(v_free.ends, p_fraction + v_reach_m / l.length_m) else p_fraction end
         from core.road_links as l cross join core.risk_terms(p_city.city_id, p_at) as r
         where l.edge_id = p_edge_id
     )
@@ -68,6 +75,10 @@ begin
 end
 $$;
 
-comment on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) is
-'Returns the pieces of streets that can be reached over core.safe_links within p_minutes from a point on a link. starts_m is the walking distance to the nearer end of each piece, begins and ends are fractions of its link, and chord joins the ends of the link (metres of the UTM zone).';
-grant execute on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) to saferoute_api;
+comment on function core.reachable_pieces(
+    core.cities, bigint, float8, float8, timestamptz, boolean, float8, boolean, circle[]
+) is
+'Returns the pieces of streets that can be reached over core.safe_links within p_minutes from a point on a link, without entering p_circles. starts_m is the walking distance to the nearer end of each piece, begins and ends are fractions of its link, and chord joins the ends of the link (metres of the UTM zone).';
+grant execute on function core.reachable_pieces(
+    core.cities, bigint, float8, float8, timestamptz, boolean, float8, boolean, circle[]
+) to saferoute_api;

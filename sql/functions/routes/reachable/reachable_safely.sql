@@ -1,11 +1,16 @@
 create or replace function core.reachable_safely(
-    p_position geometry, p_minutes float8, p_at timestamptz, p_most_pieces integer default 30000
+    p_position geometry, p_minutes float8, p_at timestamptz, p_needs core.walker_needs default null,
+    p_most_pieces integer default 30000
 ) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set jit = 'off'
 as $$
 declare
+    v_speed_mps constant float8 := coalesce(p_needs.speed_mps, core.walking_speed());
+    v_circles circle[];
+    v_notice text;
+    v_at point;
     v_city core.cities;
     v_start record;
     v_clock timestamp;
@@ -18,12 +23,28 @@ begin
     end if;
     v_city := core.city_at(p_position);
     v_start := core.connected_start(v_city, p_position);
+    if p_needs.is_step_free then
+        select s.edge_id, s.fraction, core.link_point(s.edge_id, s.fraction) <-> st_transform(p_position, v_city.utm_srid)::point
+        into v_start.edge_id, v_start.fraction, v_start.distance_m
+        from core.step_free_stop(v_start.edge_id, v_start.fraction, '{}', null, null) as s;
+    end if;
+    v_at := core.link_point(v_start.edge_id, v_start.fraction);
+    v_circles := core.circles_on_map(array[v_city], p_needs.keep_away);
+    v_notice := core.needs_notice(p_needs, array[v_start.edge_id], v_circles);
+    if v_at <@ any(v_circles) then
+        v_notice := concat_ws(' ', v_notice, 'The start is inside an area to keep away from. No street leads nearer to that place.');
+        v_circles := array(
+            select circle(center(c), least(radius(c), (center(c) <-> v_at) - 1)) from unnest(v_circles) as c
+            where center(c) <-> v_at > 1);
+    end if;
     v_clock := p_at at time zone v_city.time_zone;
     v_period := core.city_data_period(v_city.city_id);
     v_is_dark := core.is_dark(p_position, p_at, p_minutes * 60 * core.walking_speed());
     return (
         with reached as materialized (
-            select * from core.reachable_pieces(v_city, v_start.edge_id, v_start.fraction, p_minutes, p_at, v_is_dark)
+            select * from core.reachable_pieces(
+                v_city, v_start.edge_id, v_start.fraction, p_minutes, p_at, v_is_dark, v_speed_mps,
+                p_needs.is_step_free is true, v_circles)
         ),
 
         listed as materialized (
@@ -69,9 +90,9 @@ begin
             'city', v_city.name,
             'local_time', to_char(v_clock, 'YYYY-MM-DD"T"HH24:MI'),
             'is_dark', v_is_dark,
-            'notice', core.risk_notice(v_city.city_id),
+            'notice', nullif(concat_ws(' ', core.risk_notice(v_city.city_id), v_notice), ''),
             'minutes', p_minutes,
-            'listed_minutes', (select least(p_minutes, floor(l.below_m / core.walking_speed() / 6) / 10) from listed as l),
+            'listed_minutes', (select least(p_minutes, floor(l.below_m / v_speed_mps / 6) / 10) from listed as l),
             'start_distance_m', round(v_start.distance_m::numeric, 1),
             'data_from', lower(v_period),
             'data_until', upper(v_period),
@@ -82,6 +103,10 @@ begin
                     select json_build_object(
                         'kind', 'area',
                         'streets_m', round(coalesce(sum(r.length_m), 0)::numeric),
+                        'step_free_unknown_m', case when p_needs.is_step_free then (
+                            select round(coalesce(sum(u.length_m), 0))
+                            from reached as u inner join core.road_edges as e on e.edge_id = u.edge_id
+                            where e.is_step_free_known is not true) end,
                         'covered_share', round((sum(r.length_m * r.is_known::integer) / nullif(sum(r.length_m), 0))::numeric, 4))
                     from reached as r)
             ), array_agg(json_build_object(
@@ -91,7 +116,7 @@ begin
                     'kind', 'street',
                     'street', s.street,
                     'metres', round(s.length_m::numeric, 1),
-                    'minutes', round((s.starts_m / core.walking_speed() / 60)::numeric, 1),
+                    'minutes', round((s.starts_m / v_speed_mps / 60)::numeric, 1),
                     'risk', case when s.known_m > 0 then round((s.exposure_m / nullif(s.length_m, 0))::numeric, 4) end,
                     'isolated_m', round(s.isolated_m::numeric, 1),
                     'lit_m', round(coalesce(s.lit_m, 0)::numeric, 1),
@@ -103,6 +128,8 @@ begin
 end
 $$;
 
-comment on function core.reachable_safely(geometry, float8, timestamptz, integer) is
+comment on function core.reachable_safely(geometry, float8, timestamptz, core.walker_needs, integer) is
 'Builds the response of api.reachable_safely for a position (EPSG:4326). The area is always complete, but only the nearest p_most_pieces pieces are listed as streets.';
-grant execute on function core.reachable_safely(geometry, float8, timestamptz, integer) to saferoute_api;
+grant execute on function core.reachable_safely(
+    geometry, float8, timestamptz, core.walker_needs, integer
+) to saferoute_api;

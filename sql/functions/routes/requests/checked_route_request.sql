@@ -1,5 +1,6 @@
 create or replace function core.checked_route_request(
-    p_from geometry, p_to geometry, p_via json, p_depart_at timestamptz, p_aversions float8[], p_max_detour float8, p_avoid text[]
+    p_from geometry, p_to geometry, p_via json, p_depart_at timestamptz, p_aversions float8[], p_max_detour float8, p_avoid text[],
+    p_needs core.walker_needs
 ) returns core.walk_wish
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -15,6 +16,7 @@ begin
     -- walks for those aversions.
     v_wish.max_detour := coalesce(p_max_detour, case when p_aversions is null then core.usual_detour() end);
     v_wish.avoid := coalesce(p_avoid, '{}');
+    v_wish.needs := p_needs;
     if not coalesce(v_wish.max_detour, 0) between 0 and 10 then
         perform core.fail('SR018', format('max_detour must be a number from 0 to 10, not %s.', p_max_detour));
     end if;
@@ -26,6 +28,10 @@ begin
 end
 $$;
 
-comment on function core.checked_route_request(geometry, geometry, json, timestamptz, float8[], float8, text[]) is
+comment on function core.checked_route_request(
+    geometry, geometry, json, timestamptz, float8[], float8, text[], core.walker_needs
+) is
 'Validate the arguments of api.safe_routes and replace nulls with the defaults. Raises the errors of core.check_trip, SR171 for an invalid via, and SR018 for other invalid arguments.';
-grant execute on function core.checked_route_request(geometry, geometry, json, timestamptz, float8[], float8, text[]) to saferoute_api;
+grant execute on function core.checked_route_request(
+    geometry, geometry, json, timestamptz, float8[], float8, text[], core.walker_needs
+) to saferoute_api;

@@ -36,7 +36,8 @@ begin
         end if;
         -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
         -- walk turns out to end after sunset.
-        v_trip.is_dark := core.is_dark(st_startpoint(v_routes[1].line), v_trip.depart_at, v_longest_m);
+        v_trip.is_dark := core.is_dark(
+            st_startpoint(v_routes[1].line), v_trip.depart_at, core.usual_metres(v_longest_m, p_trip.speed_mps));
         if v_trip.is_dark then
             v_found := core.find_walks(v_trip, p_aversions, p_max_detour);
             v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, p_max_detour, v_is_guided);
@@ -61,6 +62,9 @@ begin
         v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]);
     end loop;
     if v_is_known is not true then
+        if not exists (select from unnest(v_found) as f where f.aversion = 0) then
+            v_found := v_found || core.find_walk(v_trip, 0);
+        end if;
         v_routes := core.routes_without_risk(v_city, v_trip, v_found, v_routes, p_aversions, v_max_detour, v_is_guided);
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
@@ -86,14 +90,14 @@ begin
         -- Police publish a month or two late, which is no reason for a warning.
         'is_data_old', coalesce(upper(v_period) < now() - interval '180 days', false)
             and not core.has_made_up_crimes(p_trip.city_id),
-        'walking_speed_mps', core.walking_speed(),
+        'walking_speed_mps', p_trip.speed_mps,
         'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
         'is_start_distant', core.is_distant_end(p_trip.from_distance_m),
         'is_end_distant', core.is_distant_end(p_trip.to_distance_m),
         'start_obstacle', p_trip.from_obstacle,
         'end_obstacle', p_trip.to_obstacle,
-        'notice', nullif(concat_ws(' ', v_notice, core.ends_notice(p_trip), v_told.warnings), ''),
+        'notice', nullif(concat_ws(' ', v_notice, p_trip.needs_notice, core.ends_notice(p_trip), v_told.warnings), ''),
         'much_safer_walk', v_safer,
         'max_detour', v_max_detour
     )), ',"features":[', v_told.features, ']', ',"waypoints":' || v_told.waypoints, '}');

@@ -16,6 +16,7 @@ declare
     v_stretches json[];
     v_isolated record;
     v_warning text;
+    v_needs core.needs_report;
     v_words jsonb;
     v_snapped record;
     v_guidance text;
@@ -54,6 +55,14 @@ begin
             v_warning := concat_ws(' ', v_warning, core.longer_detour_notice(p_trip, p_found, v_route));
         end if;
         warnings := nullif(concat_ws(' ', warnings, v_warning), '');
+        if p_trip.is_step_free or p_trip.kept_away is not null then
+            v_needs := core.needs_report(p_trip, (select w from unnest(p_found) as w where w.aversion = v_route.best_for));
+            v_warning := nullif(concat_ws(' ', v_warning, v_needs.warning), '');
+            -- The walks' warnings about needs are much alike, so the notice repeats only the first.
+            if features is null then
+                warnings := v_warning;
+            end if;
+        end if;
         if p_guidance is not null then
             v_guidance := core.osrm_route(
                 p_trip, v_route, v_snapped.stops,
@@ -61,7 +70,7 @@ begin
         end if;
         features := coalesce(features || ',', '') || core.route_feature(
             v_route, v_shortest, coalesce(v_stretches[v_number], '[]'),
-            v_isolated.stretches, v_warning, v_guidance, p_is_brief);
+            v_isolated.stretches, v_warning, v_guidance, p_is_brief, p_trip.speed_mps, v_needs);
     end loop;
 end
 $$;

@@ -25,7 +25,7 @@ begin
     return json_build_object(
         'aversion', v_walk.aversion,
         'length_m', round(v_walk.length_m::numeric, 1),
-        'duration_s', round((v_walk.length_m / core.walking_speed())::numeric),
+        'duration_s', round((v_walk.length_m / p_trip.speed_mps)::numeric),
         'exposure', round(v_sums.exposure_m::numeric, 1),
         'isolated_m', core.rounded(v_sums.isolated_m, 0.1));
 end

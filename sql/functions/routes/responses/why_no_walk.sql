@@ -7,16 +7,33 @@ declare
         select c.name from core.cities as c where c.city_id in (p_trip.city_id, p_trip.to_city_id)
         order by c.city_id <> p_trip.city_id);
 begin
-    if cardinality(v_names) = 2 then
-        detail := format(
-            'The maps of %s and %s share no streets there: import one map that holds both positions.', v_names[1], v_names[2]);
-    elsif (core.find_walk(p_trip, 0, false)).edge_ids is not null then
-        detail := 'The only way there is closed at that hour.';
-        argument := 'depart_at';
-    elsif p_trip.avoided <> '{}' then
-        detail := 'The only way there is along a street to avoid.';
-        argument := 'avoid';
-    end if;
+    -- Give up one restriction after the other, until a walk exists.
+    detail := 'The only way there is closed at that hour.';
+    argument := 'depart_at';
+    while (core.find_walk(p_trip, 0, false)).edge_ids is null loop
+        if p_trip.avoided <> '{}' then
+            p_trip.avoided := '{}';
+            detail := 'The only way there is along a street to avoid.';
+            argument := 'avoid';
+        elsif p_trip.kept_away <> '{}' then
+            p_trip.kept_away := null;
+            p_trip.near_pieces := null;
+            detail := format(
+                'Every %sway there passes a place to keep away from. A smaller radius may leave one open.',
+                case when p_trip.is_step_free then 'step-free ' end);
+            argument := 'keep_away';
+        elsif p_trip.is_step_free then
+            p_trip.is_step_free := false;
+            detail := 'The map shows no step-free way there.';
+            argument := 'step_free';
+        else
+            detail := case when cardinality(v_names) = 2 then format(
+                'The maps of %s and %s share no streets there: import one map that holds both positions.',
+                v_names[1], v_names[2]) end;
+            argument := null;
+            return;
+        end if;
+    end loop;
 end
 $$;
 

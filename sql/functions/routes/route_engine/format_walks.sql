@@ -3,8 +3,10 @@ language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_trip constant core.trip := json_populate_record(null::core.trip, p_question);
+    v_trip core.trip := json_populate_record(null::core.trip, p_question);
 begin
+    -- A search that was planned just before an upgrade has no pace.
+    v_trip.speed_mps := coalesce(v_trip.speed_mps, core.walking_speed());
     -- Check the map's version, because this standby may be ahead of or behind the one that planned the search.
     return (
         select core.format_walks(

@@ -15,7 +15,7 @@ begin
         from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz, hours integer, max_detour float8);
     v_wish := core.checked_route_request(
         core.position(v_asked.from_lon, v_asked.from_lat), core.position(v_asked.to_lon, v_asked.to_lat),
-        null, v_asked.depart_at, null, v_asked.max_detour, null);
+        null, v_asked.depart_at, null, v_asked.max_detour, null, core.needs_of_call(p_arguments));
     v_trip := core.first_trip(v_wish);
     if v_trip.city_id is distinct from v_trip.to_city_id then
         return null;

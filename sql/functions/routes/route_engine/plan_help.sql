@@ -5,6 +5,7 @@ as $$
 declare
     v_position constant geometry := core.position((p_arguments ->> 'lon')::float8, (p_arguments ->> 'lat')::float8);
     v_at constant timestamptz := coalesce((p_arguments ->> 'at')::timestamptz, now());
+    v_needs constant core.walker_needs := core.needs_of_call(p_arguments);
     v_places core.help_place[];
     v_place core.help_place;
     v_wish core.walk_wish;
@@ -14,11 +15,11 @@ begin
     if p_arguments ->> 'at' is not null and not core.has_zone(p_arguments ->> 'at') then
         return null;
     end if;
-    v_places := core.help_places(core.city_at(v_position), v_position, v_at);
+    v_places := core.help_places(core.city_at(v_position), v_position, v_at, v_needs);
     -- The places after the sixth are rarely needed, so PostgreSQL finds their walks.
     foreach v_place in array v_places[:6] loop
         begin
-            v_wish := core.help_wish(v_position, v_place, v_at);
+            v_wish := core.help_wish(v_position, v_place, v_at, v_needs);
             v_trip := core.first_trip(v_wish);
         exception
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR014' then
@@ -32,7 +33,9 @@ begin
             else '{}'
         end);
     end loop;
-    return json_build_object('lon', st_x(v_position), 'lat', st_y(v_position), 'at', v_at, 'places', v_places, 'trips', v_questions);
+    return json_build_object(
+        'lon', st_x(v_position), 'lat', st_y(v_position), 'at', v_at, 'needs', v_needs, 'places', v_places,
+        'trips', v_questions);
 end
 $$;
 

@@ -13,10 +13,12 @@ begin
     select * into v_asked
     from json_to_record(p_arguments) as a (
         from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz, aversions float8[],
-        max_detour float8, via json, avoid text[], guidance json);
+        max_detour float8, via json, avoid text[], guidance json, walking_speed_mps float8, step_free boolean,
+        keep_away json);
     v_wish := core.checked_route_request(
         core.position(v_asked.from_lon, v_asked.from_lat), core.position(v_asked.to_lon, v_asked.to_lat),
-        v_asked.via, v_asked.depart_at, v_asked.aversions, v_asked.max_detour, v_asked.avoid);
+        v_asked.via, v_asked.depart_at, v_asked.aversions, v_asked.max_detour, v_asked.avoid,
+        core.checked_needs(v_asked.walking_speed_mps, v_asked.step_free, v_asked.keep_away));
     v_trip := core.first_trip(v_wish);
     -- Leave a trip between two cities to api.safe_routes, because the engine searches within one city only.
     if v_trip.city_id is distinct from v_trip.to_city_id then

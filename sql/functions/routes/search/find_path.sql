@@ -8,8 +8,9 @@ create or replace function core.find_path(
     p_aversion float8,
     p_is_open boolean default false,
     p_avoided bigint[] default '{}',
-    p_least_m float8 default 0,
+    p_straight_m float8 default 0,
     p_is_dark boolean default false,
+    p_near_pieces core.near_piece[] default '{}',
     out edge_ids bigint[],
     out from_fractions float8[],
     out to_fractions float8[],
@@ -26,6 +27,9 @@ declare
     v_to_at constant point := core.link_point(p_to_edge, p_to_fraction);
     v_arcs text := core.path_arcs(
         p_city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark);
+    v_is_restricted constant boolean := p_avoided <> '{}' or cardinality(p_near_pieces) > 0;
+    v_allowed text;
+    v_unrestricted bigint[];
     v_ends record;
     v_corners record;
     v_walk record;
@@ -40,21 +44,30 @@ begin
             v_ends.city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark
         ), v_corners.vertex_ids, v_corners.other_ids, v_corners.places);
     end if;
-    if p_avoided <> '{}' and v_ends.are_joined then
-        v_walk := core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion);
-        v_arcs := core.without_other_estates(v_arcs, v_walk.arcs || array[p_from_edge, p_to_edge]);
-        v_arcs := format('select * from (%s) as v where arc not in (select unnest(%L::bigint[]))', v_arcs, p_avoided);
-    end if;
     -- Skip the search if start and destination lie in unconnected parts of the street network. It would read the whole
     -- city before failing.
-    if v_ends.are_joined then
+    while v_ends.are_joined loop
+        v_allowed := v_arcs;
+        if v_is_restricted then
+            v_allowed := format(
+                'select * from (%s) as v where arc not in (select unnest(%L::bigint[]))',
+                core.without_other_estates(v_arcs, v_unrestricted || array[p_from_edge, p_to_edge]), p_avoided);
+        end if;
+        if cardinality(p_near_pieces) > 0 then
+            v_allowed := core.with_surcharges(
+                v_allowed, p_near_pieces, p_aversion, p_from_edge, p_from_fraction, p_to_edge, p_to_fraction);
+        end if;
         if p_is_open and exists (select from core.road_closures as c where c.city_id in (p_city_id, v_ends.city_id)) then
-            v_walk := core.open_walk(p_city_id, v_arcs, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_least_m);
+            v_walk := core.open_walk(p_city_id, v_allowed, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_straight_m);
         else
-            v_walk := core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion);
+            v_walk := core.least_cost_walk(v_allowed, v_from_at, v_to_at, p_aversion);
         end if;
         cost := v_walk.cost;
-    end if;
+        exit when cost is not null or not v_is_restricted or v_unrestricted is not null;
+        -- Try once more if even a walk without restrictions must pass through an estate.
+        v_unrestricted := (core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion)).arcs;
+        exit when not exists (select from core.road_links as l where l.edge_id = any(v_unrestricted) and l.is_threshold);
+    end loop;
     proven_optimal := cost is not null;
     if not proven_optimal then
         return;
@@ -81,7 +94,11 @@ begin
 end
 $$;
 
-comment on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean) is
-'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_least_m). The links in p_avoided are used only if the walk starts or ends on them. docs/explanations/routing.md proves that the result is optimal.';
-grant execute on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean)
+comment on function core.find_path(
+    integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[]
+) is
+'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_straight_m). The links in p_avoided are used only if the walk starts or ends on them, and p_near_pieces cost more or are barred. docs/explanations/routing.md proves that the result is optimal.';
+grant execute on function core.find_path(
+    integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[]
+)
 to saferoute_api;

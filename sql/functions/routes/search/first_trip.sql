@@ -6,7 +6,7 @@ declare
     v_map record;
 begin
     select * into v_map from core.trip_cities(p_wish.stops[1], p_wish.stops[cardinality(p_wish.stops)]);
-    return core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid);
+    return core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid, p_wish.needs);
 end
 $$;
 

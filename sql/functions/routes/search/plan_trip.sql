@@ -1,5 +1,6 @@
 create or replace function core.plan_trip(
-    p_city core.cities, p_to_city core.cities, p_stops geometry[], p_depart_at timestamptz, p_avoid text[]
+    p_city core.cities, p_to_city core.cities, p_stops geometry[], p_depart_at timestamptz, p_avoid text[],
+    p_needs core.walker_needs
 ) returns core.trip
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -12,19 +13,22 @@ declare
     v_minutes int4multirange;
     v_ends record;
     v_stop record;
+    v_circles circle[];
     v_trip core.trip;
 begin
     if v_has_closures then
         select w.month, w.minutes into v_month, v_minutes
         from core.walk_minutes(
-            p_city.city_id, p_depart_at,
-            st_transform(p_stops[1], p_city.utm_srid)::point <-> st_transform(p_stops[v_last], p_city.utm_srid)::point) as w;
+            p_city.city_id, p_depart_at, core.usual_metres(
+            st_transform(p_stops[1], p_city.utm_srid)::point <-> st_transform(p_stops[v_last], p_city.utm_srid)::point,
+            p_needs.speed_mps)) as w;
     end if;
     v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_month, v_minutes);
     v_trip.city_id := p_city.city_id;
     v_trip.to_city_id := p_to_city.city_id;
     v_trip.depart_at := p_depart_at;
-    v_trip.is_dark := core.is_dark_trip(p_stops, p_depart_at);
+    v_trip.speed_mps := p_needs.speed_mps;
+    v_trip.is_dark := core.is_dark_trip(p_stops, p_depart_at, p_needs.speed_mps);
     v_trip.from_distance_m := v_ends.from_distance_m;
     v_trip.to_distance_m := v_ends.to_distance_m;
     v_trip.from_obstacle := v_ends.from_obstacle;
@@ -46,12 +50,23 @@ begin
     v_trip.edge_ids := v_trip.edge_ids || v_ends.to_edge;
     v_trip.fractions := v_trip.fractions || v_ends.to_fraction;
     v_trip.avoided := case when p_avoid = '{}' then '{}' else core.streets_named(v_city_ids, p_avoid) end;
+    if p_needs.is_step_free or p_needs.keep_away is not null then
+        v_circles := core.circles_on_map(array[p_city, p_to_city], p_needs.keep_away);
+        v_trip.needs_notice := core.needs_notice(p_needs, v_trip.edge_ids, v_circles);
+        if p_needs.is_step_free then
+            v_trip.is_step_free := true;
+            v_trip := core.with_step_free_stops(v_trip, p_stops, p_city.utm_srid, v_month, v_minutes);
+        end if;
+        if p_needs.keep_away is not null then
+            v_trip := core.with_keep_away(v_trip, p_city.utm_srid, v_circles);
+        end if;
+    end if;
     -- Compute the straight-line length only if the city has closures. Its only use is to estimate how long the walk
     -- takes, and so which closures apply to it.
     v_trip.straight_m := 0;
     if v_has_closures then
         v_trip.straight_m := (
-            select sum(s.at <-> s.next_at)
+            select core.usual_metres(sum(s.at <-> s.next_at), p_needs.speed_mps)
             from (
                 select p.at, lead(p.at) over (order by u.n) as next_at
                 from unnest(v_trip.edge_ids, v_trip.fractions) with ordinality as u (edge_id, fraction, n)
@@ -62,6 +77,8 @@ begin
 end
 $$;
 
-comment on function core.plan_trip(core.cities, core.cities, geometry[], timestamptz, text[]) is
-'Snap a trip''s stops (EPSG:4326, at least two) to the streets, using core.trip_ends for the start and the destination. p_avoid holds street names. Raises SR011 if a stop is over 300 m from any street, and SR170 for an unknown street name.';
-grant execute on function core.plan_trip(core.cities, core.cities, geometry[], timestamptz, text[]) to saferoute_api;
+comment on function core.plan_trip(core.cities, core.cities, geometry[], timestamptz, text[], core.walker_needs) is
+'Snap a trip''s stops (EPSG:4326, at least two) to the streets, using core.trip_ends for the start and the destination. p_avoid holds street names. Raises SR011 if a stop is over 300 m from any street, SR012 if no step-free way leads near it, and SR170 for an unknown street name.';
+grant execute on function core.plan_trip(
+    core.cities, core.cities, geometry[], timestamptz, text[], core.walker_needs
+) to saferoute_api;

@@ -7,16 +7,12 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_highest constant float8 := (select max(a) from unnest(p_aversions) as a);
-    v_found core.found_walk[] := p_found;
     v_routes core.offered_walk[] := p_routes;
     v_shortest core.offered_walk;
     v_cautious core.offered_walk;
 begin
     if v_routes[1].aversions[1] <> 0 then
-        if not exists (select from unnest(p_found) as f where f.aversion = 0) then
-            v_found := v_found || core.find_walk(p_trip, 0);
-        end if;
-        v_routes := core.routes_of(p_city, p_trip, v_found, array[0, v_highest], p_max_detour, p_is_guided);
+        v_routes := core.routes_of(p_city, p_trip, p_found, array[0, v_highest], p_max_detour, p_is_guided);
     end if;
     v_shortest := v_routes[1];
     v_shortest.aversions := '{0}';
@@ -37,6 +33,6 @@ end
 $$;
 
 comment on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean) is
-'Returns the walks to offer if crime data covers none of p_routes, the result of core.routes_of for the other arguments. These are the shortest walk and, after dark or if that walk meets traffic, also the walk for the highest aversion.';
+'Returns the walks to offer if crime data covers none of p_routes, the result of core.routes_of for the other arguments. These are the shortest walk and, after dark or if that walk meets traffic, also the walk for the highest aversion. p_found must include the shortest walk.';
 grant execute on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean)
 to saferoute_api;

@@ -13,7 +13,7 @@ declare
 begin
     for v_map in select * from core.trip_cities(p_wish.stops[1], p_wish.stops[cardinality(p_wish.stops)]) loop
         begin
-            v_trip := core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid);
+            v_trip := core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid, p_wish.needs);
             v_found := core.find_walks(v_trip, p_wish.aversions, p_wish.max_detour);
             if v_found = '{}' then
                 perform core.fail_on_argument('SR012', w.detail, w.argument) from core.why_no_walk(v_trip) as w;

@@ -16,7 +16,7 @@ begin
     cross join lateral (
         values (lower(btrim(core.street_name(coalesce(e.name, e.sidewalk_of), e.highway))))
         union all
-        select v_steps where e.highway = 'steps' and coalesce(e.name, e.sidewalk_of) is not null
+        select v_steps where e.highway = 'steps' or e.step_barrier in ('steps', 'stile', 'ladder', 'escalator')
     ) as s (name)
     where e.city_id = any(p_city_ids) and (s.name = any(v_names) or not e.is_lit and v_unlit = any(v_names));
     v_missing := (select min(n) from unnest(p_names) as n where lower(btrim(n)) <> all(v_found || v_unlit));
@@ -28,5 +28,5 @@ end
 $$;
 
 comment on function core.streets_named(integer[], text[]) is
-'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. "the steps" includes the steps that have a name. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit, and raises no error if there are none.';
+'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. "the steps" includes steps that have a name, single steps, stiles, ladders and escalators. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit, and raises no error if there are none.';
 grant execute on function core.streets_named(integer[], text[]) to saferoute_api;

@@ -100,7 +100,7 @@ begin
         if v_quality = 'good' and coalesce(v_seconds >= 10, true) then
             if v_seconds <= 300 then
                 v_weight := exp(-v_seconds / 120);
-                watch.pace_mps := coalesce(watch.pace_mps, core.walking_speed()) * v_weight
+                watch.pace_mps := coalesce(watch.pace_mps, watch.stated_pace_mps, core.walking_speed()) * v_weight
                 + core.metres_apart(v_anchor, v_point.geom) / v_seconds * (1 - v_weight);
             end if;
             v_anchor := v_point.geom;

@@ -14,7 +14,7 @@ begin
     return core.watch_journey(
         p_user_id, p_journey_id, null, coalesce(p_expected_at, v_watch.expected_at), v_watch.check_in_every, v_watch.silence_after,
         v_watch.grace, v_watch.battery_floor, p_route, case when v_watch.route is null then 100 else v_watch.deviation_m end,
-        p_now, v_watch.tell_arrival, v_watch.still_after
+        p_now, v_watch.tell_arrival, v_watch.still_after, v_watch.stated_pace_mps
     );
 end
 $$;

@@ -18,6 +18,7 @@ begin
         heard_at = p_watch.heard_at,
         last_position = p_watch.last_position,
         pace_mps = p_watch.pace_mps,
+        stated_pace_mps = p_watch.stated_pace_mps,
         eta = p_watch.eta,
         told_eta = p_watch.told_eta,
         arriving_since = p_watch.arriving_since,

@@ -11,7 +11,8 @@ create or replace function core.watch_journey(
     p_deviation_m real,
     p_now timestamptz,
     p_tell_arrival boolean default false,
-    p_still_after interval default null
+    p_still_after interval default null,
+    p_speed_mps float8 default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 as $$
@@ -48,6 +49,7 @@ begin
     v_new.check_in_every := p_check_in_every;
     v_new.silence_after := p_silence_after;
     v_new.still_after := p_still_after;
+    v_new.stated_pace_mps := p_speed_mps;
     v_new.grace := p_grace;
     v_new.battery_floor := p_battery_floor;
     v_new.tell_arrival := coalesce(p_tell_arrival, false);
@@ -84,22 +86,24 @@ begin
         expected_at, check_in_every, silence_after, still_after, grace,
         battery_floor, tell_arrival, deviation_m, route, route_m, destination_m,
         door_m, building_m, start_m, checkpoints_m, last_leg,
-        last_seq, told_eta, next_look_at
+        last_seq, told_eta, next_look_at, stated_pace_mps
     ) values (
         p_journey_id, p_user_id, v_new.state, v_new.reason, v_new.state_since, v_new.starts_at,
         v_new.expected_at, v_new.check_in_every, v_new.silence_after, v_new.still_after, v_new.grace,
         v_new.battery_floor, v_new.tell_arrival, v_new.deviation_m, v_new.route, v_new.route_m, v_new.destination_m,
         v_new.door_m, v_new.building_m, v_new.start_m, v_new.checkpoints_m, v_new.last_leg,
-        v_new.last_seq, v_new.told_eta, v_new.next_look_at
+        v_new.last_seq, v_new.told_eta, v_new.next_look_at, v_new.stated_pace_mps
     );
     return core.watch_summary(v_new);
 end
 $$;
 
 comment on function core.watch_journey(
-    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
+    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval,
+    float8
 ) is
 'Starts watching a walk, or changes the settings of its watch and ends a ride. Idempotent. Raises SR095 if the walk has ended.';
 grant execute on function core.watch_journey(
-    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
+    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval,
+    float8
 ) to saferoute_api;

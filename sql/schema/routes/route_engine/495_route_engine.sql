@@ -41,7 +41,12 @@ begin
             avoided bigint[],
             is_dark boolean,
             from_obstacle text,
-            to_obstacle text
+            to_obstacle text,
+            speed_mps float8,
+            is_step_free boolean,
+            kept_away bigint[],
+            near_pieces core.near_piece[],
+            needs_notice text
         );
     end if;
     if to_regtype('core.walk_wish') is null then
@@ -50,7 +55,8 @@ begin
             depart_at timestamptz,
             aversions float8[],
             max_detour float8,
-            avoid text[]
+            avoid text[],
+            needs core.walker_needs
         );
     end if;
     if to_regtype('core.found_walk') is null then
@@ -76,9 +82,12 @@ comment on column core.trip.from_distance_m is 'Metres from the requested start 
 comment on column core.trip.to_distance_m is 'Metres from the requested destination to its point on the street.';
 comment on column core.trip.from_obstacle is 'What lies between the requested start and the street, as in core.walk_end.';
 comment on column core.trip.to_obstacle is 'What lies between the street and the requested destination, as in core.walk_end.';
-comment on column core.trip.straight_m is 'The sum of the straight-line distances between consecutive stops, in metres.';
+comment on column core.trip.straight_m is 'The sum of the straight-line distances between consecutive stops, as core.usual_metres. It is 0 if the city has no closures.';
 comment on column core.trip.avoided is 'The links to avoid. A walk may only use one if a stop lies on it.';
 comment on column core.trip.is_dark is 'Whether the sun is down at any time during the walk. If so, the route search penalises isolated streets and paths.';
+comment on column core.trip.kept_away is 'The links that lead into a barred circle (core.with_keep_away); null if the walker named no place.';
+comment on column core.trip.near_pieces is 'The result of core.near_pieces; null if no stop is near a circle.';
+comment on column core.trip.needs_notice is 'Says which of the walker''s needs cannot be met in full, or is null.';
 comment on type core.found_walk is 'The lowest-cost walk for one level of risk aversion, in the form that core.find_path returns.';
 
 insert into core.error_codes (code, http_status, message, hint) values

@@ -60,6 +60,7 @@ create table if not exists core.watches (
     kept_notes text[],
     told text,
     skipped_look_at timestamptz,
+    stated_pace_mps real,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -86,6 +87,7 @@ comment on column core.watches.destination_m is 'The destination, in the same UT
 comment on column core.watches.checked_in_at is 'When the walker last checked in.';
 comment on column core.watches.heard_at is 'The recording time of the newest position that has been processed. Older positions that arrive later are not processed.';
 comment on column core.watches.last_position is 'The newest usable position, whether accurate or not, WGS 84.';
+comment on column core.watches.stated_pace_mps is 'The speed that the walker gave, in metres per second, or null. Estimates of her arrival begin with it.';
 comment on column core.watches.pace_mps is 'The walker''s speed in metres per second, smoothed over about two minutes; null until it is known.';
 comment on column core.watches.eta is 'The estimated time of arrival.';
 comment on column core.watches.told_eta is 'The estimated time of arrival that was last sent to the people watching the walk.';

@@ -1,0 +1,79 @@
+create or replace function core.near_pieces(
+    p_trip core.trip, p_utm_srid integer, p_circles circle[], p_stops geometry
+) returns core.near_piece[]
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
+set enable_seqscan = 'off'
+set jit = 'off'
+as $$
+declare
+    -- A metre at the rim costs as much as this many more metres at the highest risk, and twice that at half the radius.
+    v_weight constant float8 := 10;
+    v_nearer_m constant float8 := 10;
+begin
+    return array(
+        with circles as materialized (
+            select c.n, c.area, st_distance(p_stops, center(c.area)::geometry) as stop_m
+            from unnest(p_circles) with ordinality as c (area, n)
+        ),
+
+        cuts as (
+            select s.edge_id, unnest(array[0, s.fraction, 1]) as fraction
+            from unnest(p_trip.edge_ids, p_trip.fractions) as s (edge_id, fraction)
+        ),
+
+        links as materialized (
+            -- Reading an edge's line takes most of the time, and a nearly straight edge does not need it.
+            select distinct on (l.edge_id)
+                l.edge_id, l.source_at, l.target_at, l.length_m < (l.source_at <-> l.target_at) + 1 as is_straight
+            from circles as c
+            inner join core.road_links as l on l.bounds && core.box_around(c.area)
+            where c.stop_m <= radius(c.area) and l.city_id + 0 in (p_trip.city_id, p_trip.to_city_id)
+                and l.edge_id <> all(p_trip.edge_ids)
+        ),
+
+        drawn as (
+            select a.edge_id, a.fraction as begins, b.fraction as ends
+            from cuts as a
+            inner join cuts as b on b.edge_id = a.edge_id and b.fraction > a.fraction
+            union
+            select l.edge_id, 0 as begins, 1 as ends from links as l where not l.is_straight
+        ),
+
+        segments as materialized (
+            select d.edge_id, d.begins, d.ends, st_startpoint(g.geom)::point as a, st_endpoint(g.geom)::point as b
+            from drawn as d
+            cross join lateral st_dumpsegments((
+                select st_linesubstring(core.line_in_metres(e.geom, p_utm_srid), d.begins, d.ends)
+                from core.road_edges as e
+                where e.edge_id = d.edge_id
+            )) as g
+            union all
+            select l.edge_id, 0 as begins, 1 as ends, l.source_at, l.target_at from links as l where l.is_straight
+        ),
+
+        parts as (
+            select
+                s.edge_id, s.begins, s.ends, sum(i.weighted_m) as weighted_m, sum(i.inside_m) as inside_m,
+                bool_or(c.stop_m > radius(c.area)) as is_barred, min(i.nearest_m - c.stop_m) < -v_nearer_m as is_nearer
+            from segments as s
+            cross join circles as c
+            cross join lateral core.segment_in_circle(s.a, s.b, c.area) as i
+            group by s.edge_id, s.begins, s.ends, c.n
+        )
+
+        select (
+            p.edge_id, p.begins, p.ends, case when not bool_or(p.is_barred) then v_weight * sum(p.weighted_m) end,
+            max(p.inside_m), bool_or(p.is_nearer)
+        )::core.near_piece
+        from parts as p
+        group by p.edge_id, p.begins, p.ends
+    );
+end
+$$;
+
+comment on function core.near_pieces(core.trip, integer, circle[], geometry) is
+'Returns the edges in those circles that contain a stop of the trip, and the parts of the stops'' own edges that '
+'touch any circle. The circles and the points p_stops are in metres of the UTM zone.';
+grant execute on function core.near_pieces(core.trip, integer, circle[], geometry) to saferoute_api;

@@ -1,0 +1,45 @@
+create or replace function core.needs_report(p_trip core.trip, p_walk core.found_walk) returns core.needs_report
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
+set enable_seqscan = 'off'
+set jit = 'off'
+as $$
+declare
+    v_report core.needs_report;
+    v_is_map_old boolean;
+    v_is_nearer boolean; -- This stays null unless the walk enters a circle.
+begin
+    if p_trip.is_step_free then
+        select
+            core.rounded(sum(abs(u.ends - u.begins) * e.length_m * (e.is_step_free_known is not true)::integer), 0.1),
+            bool_or(e.is_step_free_known is null)
+        into v_report.step_free_unknown_m, v_is_map_old
+        from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
+        inner join core.road_edges as e on e.edge_id = u.edge_id;
+    end if;
+    if p_trip.kept_away is not null then
+        select coalesce(ceil(sum(p.inside_m)), 0), bool_or(p.is_nearer) into v_report.keep_away_m, v_is_nearer
+        from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
+        inner join unnest(p_trip.near_pieces) as p on p.edge_id = u.edge_id
+        where p.begins = least(u.begins, u.ends) and p.ends = greatest(u.begins, u.ends);
+    end if;
+    v_report.cautions := array_remove(array[
+        case when v_is_nearer is not null then 'inside_keep_away' end,
+        case when v_is_nearer then 'approaches_keep_away' end,
+        case when v_is_map_old then 'step_free_old_map' end,
+        case when v_report.step_free_unknown_m > 0 then 'step_free_unknown' end
+    ], null);
+    v_report.warning := nullif(concat_ws(' ',
+        case when v_is_nearer is not null then 'The walk begins, stops or ends inside an area to keep away from.' end,
+        case when v_is_nearer then 'On the way, it comes even nearer to that place.' end,
+        case when v_report.step_free_unknown_m > 0 then format(
+            'For %s of the walk''s %s m, the map does not say whether the way is step-free.',
+            round(v_report.step_free_unknown_m), round(core.rounded(p_walk.length_m, 0.1))) end), '');
+    return v_report;
+end
+$$;
+
+comment on function core.needs_report(core.trip, core.found_walk) is
+'Returns how far a walk is known to be step-free and to keep away from places, if the trip asks for that.';
+grant execute on function core.needs_report(core.trip, core.found_walk) to saferoute_api;

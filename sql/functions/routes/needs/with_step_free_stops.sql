@@ -1,0 +1,45 @@
+create or replace function core.with_step_free_stops(
+    p_trip core.trip, p_stops geometry[], p_utm_srid integer, p_month integer, p_minutes int4multirange
+) returns core.trip
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_stop record;
+    v_at point;
+    v_distance_m float8;
+    v_obstacle text;
+begin
+    for v_n in 1..cardinality(p_stops) loop
+        v_stop := core.step_free_stop(
+            p_trip.edge_ids[v_n], p_trip.fractions[v_n], p_trip.edge_ids[:v_n - 1] || p_trip.edge_ids[v_n + 1:],
+            p_month, p_minutes);
+        continue when v_stop.edge_id = p_trip.edge_ids[v_n];
+        v_at := core.link_point(v_stop.edge_id, v_stop.fraction);
+        v_distance_m := v_at <-> st_transform(p_stops[v_n], p_utm_srid)::point;
+        -- A stop at the very foot of some steps only changes its edge.
+        v_obstacle := case
+            when v_at <-> core.link_point(p_trip.edge_ids[v_n], p_trip.fractions[v_n]) > 0.1 then 'steps'
+        end;
+        p_trip.edge_ids[v_n] := v_stop.edge_id;
+        p_trip.fractions[v_n] := v_stop.fraction;
+        if v_n = 1 then
+            p_trip.from_distance_m := v_distance_m;
+            p_trip.from_obstacle := coalesce(v_obstacle, p_trip.from_obstacle);
+        elsif v_n = cardinality(p_stops) then
+            p_trip.to_distance_m := v_distance_m;
+            p_trip.to_obstacle := coalesce(v_obstacle, p_trip.to_obstacle);
+        elsif v_obstacle is not null then
+            p_trip.needs_notice := concat_ws(' ', p_trip.needs_notice, format(
+                'The walk passes %s m from stop %s, to which no step-free way leads.', round(v_distance_m), v_n - 1));
+        end if;
+    end loop;
+    return p_trip;
+end
+$$;
+
+comment on function core.with_step_free_stops(core.trip, geometry[], integer, integer, int4multirange) is
+'Applies core.step_free_stop to each stop of a trip. An end that is moved gets the obstacle "steps". p_stops are the '
+'requested positions (EPSG:4326).';
+grant execute on function core.with_step_free_stops(core.trip, geometry[], integer, integer, int4multirange)
+to saferoute_api;

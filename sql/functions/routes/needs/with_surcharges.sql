@@ -1,0 +1,34 @@
+create or replace function core.with_surcharges(
+    p_arcs text, p_pieces core.near_piece[], p_aversion float8,
+    p_from_edge bigint, p_from_fraction float8, p_to_edge bigint, p_to_fraction float8
+) returns text
+language sql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+with surcharges as (
+    select p.edge_id as arc, p.surcharge_m from unnest(p_pieces) as p where p.begins = 0 and p.ends = 1
+    union all
+    select a.arc, p.surcharge_m
+    from core.end_arcs(p_from_edge, p_from_fraction, point(0, 0), p_to_edge, p_to_fraction, point(0, 0)) as a
+    inner join unnest(p_pieces) as p on p.edge_id = a.edge_id
+    where p.begins = least(a.from_fraction, a.to_fraction) and p.ends = greatest(a.from_fraction, a.to_fraction)
+)
+
+-- Look the arcs up in a JSON object, because the planner may run a join as a nested loop.
+select format(
+    $query$
+    select arc, source, target, direction, cost + coalesce((%L::jsonb -> arc::text)::float8, 0) as cost,
+        source_at, target_at
+    from (%s) as a
+    where arc <> all(%L::bigint[])
+    $query$,
+    jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m * (1 + p_aversion))), p_arcs,
+    coalesce(array_agg(s.arc) filter (where s.surcharge_m is null), '{}')
+)
+from surcharges as s
+$$;
+
+comment on function core.with_surcharges(text, core.near_piece[], float8, bigint, float8, bigint, float8) is
+'Adds the surcharges of p_pieces to a query of core.path_arcs between two points, and removes the barred pieces.';
+grant execute on function core.with_surcharges(text, core.near_piece[], float8, bigint, float8, bigint, float8)
+to saferoute_api;
