@@ -2,38 +2,47 @@
 
 import asyncio
 import sys
+from functools import partial
 
 import uvicorn
 import uvloop
-from starlette.types import ASGIApp
 
-from api.app import Application
+from api.app import create_app
+from api.backend import Backend
+from api.catalogue.cache import Catalogue
 from api.http.connection import Connection
 from api.http.process import AdminServer, allow_files, check_connections, check_ports
 from api.http.server import HttpServer
+from api.http.traffic import Traffic
+from api.monitoring.admin import Admin
+from api.monitoring.sign_in import SignIn
 from api.shared import alarm_lane
+from api.shared.errors import RequestError
+from api.streams.events import Events
 from common.providers import providers_file
 from common.security import tls
 from common.settings import Settings, settings
 from common.system import heap, logs
 
 
-def _traced(application: Application, otlp_endpoint: str | None) -> ASGIApp:
-    """Wrap the application in OpenTelemetry tracing if a collector is configured."""
-    if otlp_endpoint is None:
-        return application
-    from api.monitoring.telemetry import Traced
-
-    return Traced(application, application.servers, otlp_endpoint)
+def _refusal(catalogue: Catalogue, code: str) -> RequestError:
+    """Return the error of this code, or a 503 error if the catalogue is not loaded yet."""
+    try:
+        return catalogue.contents.error(code)
+    except RequestError as unknown:
+        return unknown
 
 
 async def _serve(known: Settings) -> None:
     allow_files(known.api_connections)
-    application = Application(known)
+    backend = Backend(known)
+    servers, catalogue, redis = backend.servers, backend.catalogue, backend.redis
+    events = Events(backend.live)
+    traffic = Traffic(partial(_refusal, catalogue), known.api_connections, events.end)
     identity = tls.identity(known)
     api = HttpServer(
         uvicorn.Config(
-            _traced(application, known.otlp_endpoint),
+            create_app(known, backend, events),
             host=known.api_host,
             port=known.api_port,
             http=Connection,
@@ -47,10 +56,12 @@ async def _serve(known: Settings) -> None:
             forwarded_allow_ips=known.trusted_proxies,
             ssl_context_factory=None if identity is None else lambda *_: identity,
         ),
-        application.traffic,
+        traffic,
         known.drain_s,
     )
-    admin = AdminServer(application.admin, known)
+    sign_in = SignIn(known, backend.signing, redis, servers)
+    health = Admin(servers, catalogue, redis, traffic, backend.route_engine, sign_in)
+    admin = AdminServer(health.application(), known)
     # Bind both ports first, so that the process exits at once if one is in use.
     sockets = [server.config.bind_socket() for server in (api, admin)]
     watched = asyncio.create_task(admin.serve(sockets=sockets[1:]))

@@ -1,10 +1,17 @@
-"""The ASGI application."""
+"""The Starlette application: its routes, its middleware and its lifespan.
+
+To follow a call to its replica, read `Rpc.handle` in rpc/endpoint.py, `Dispatcher.call` in
+rpc/call.py, and `Servers.read` in database/servers.py.
+"""
 
 import contextlib
 from collections.abc import AsyncIterator
 
 from starlette.applications import Starlette
-from starlette.types import Receive, Scope, Send
+from starlette.middleware import Middleware
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.routing import Route
 
 from api.backend import Backend
 from api.endpoints.accounts.endpoints import Auth
@@ -20,127 +27,100 @@ from api.endpoints.push_key import public_push_key
 from api.endpoints.redis_nodes import redis_nodes
 from api.endpoints.reports import Reports
 from api.endpoints.tiles import Tiles
-from api.endpoints.trackers import endpoint as trackers
+from api.endpoints.trackers.endpoint import Track
 from api.http import cors
-from api.http.routing import Web
-from api.http.traffic import Traffic
-from api.monitoring.admin import Admin
-from api.monitoring.sign_in import SignIn
+from api.http.log_middleware import RequestLogMiddleware
+from api.http.responses import exception_handlers
 from api.openapi.endpoint import Description
 from api.openapi.page import page
-from api.rpc.endpoint import PREFIX, SUPABASE_PREFIX
-from api.shared.errors import RequestError
-from api.streams import events
+from api.rpc.endpoint import Rpc
+from api.rpc.view_route import ViewRoute
+from api.shared.errors import no_such_path
+from api.streams.events import Events
 from common.settings import Settings
 
+_ANY = ()
+"""Starlette passes every method to such a route, and the endpoint refuses the wrong ones."""
 
-class Application:
-    """The ASGI application, which routes `/rpc/...`, `/auth/...`, `/track` and the pages. Its
-    `admin` attribute is the separate application for the admin port.
-    """
 
-    def __init__(self, settings: Settings) -> None:
-        """Build the routes. Connections are opened later, when the server starts."""
-        self._backend = backend = Backend(settings)
-        self.servers, self._catalogue = backend.servers, backend.catalogue
-        self._auth = Auth(
-            settings,
-            backend.servers,
-            backend.catalogue,
-            backend.redis,
-            backend.limits,
-            backend.signing,
-            backend.tokens,
-            backend.publications,
-        )
-        description = Description(backend.servers, backend.catalogue, backend.admission)
-        reports = Reports(backend.admission, backend.dispatcher, backend.servers)
-        callbacks = Callbacks(settings, backend.servers, backend.catalogue)
-        self._outside = Outside(settings, backend.servers)
-        style = settings.map_style_url
-        outside_routes = OutsideRoutes(
-            backend.catalogue, backend.admission, backend.dispatcher, self._outside
-        )
-        routes = [
-            # Tiles come first, because routes are tried in order and a map requests 30 tiles at a
-            # time.
-            *Tiles(backend.servers, backend.catalogue, backend.admission, style).routes(),
-            *self._auth.routes(),
-            *pages(
-                style,
-                settings.map_style_origins,
-                public_push_key(settings),
-                terms_url=settings.terms_url,
-                privacy_url=settings.privacy_url,
-            ),
-            *callbacks.routes(),
-            *TelegramCallbacks(settings, backend.servers, backend.catalogue).routes(),
-            *GatewayCallbacks(settings, backend.servers, backend.catalogue).routes(),
-            reports.route(),
-            description.route(),
-            *page(),
-            outside_routes.route(),
-            Osrm(backend.catalogue, backend.admission, backend.dispatcher).route(),
-            redis_nodes(backend.admission, backend.redis),
-            manual(),
-        ]
-        self._rpc = backend.rpc
-        self._track = trackers.Track(backend)
-        self._web = Web(backend.log, backend.catalogue, routes, self._lifespan)
-        self._events = events.Events(backend.live, backend.log)
-        origins = settings.cors_origins
-        self._for_pages = cors.allowing(self._route, origins) if origins else None
-        self.traffic = Traffic(self._refusal, settings.api_connections, self._events.end)
-        admin = Admin(
-            backend.servers,
-            backend.catalogue,
-            backend.redis,
-            self.traffic,
-            backend.route_engine,
-            SignIn(settings, backend.signing, backend.redis, backend.servers),
-        )
-        self.admin = admin.application()
+def create_app(settings: Settings, backend: Backend, events: Events) -> Starlette:
+    """Build the application. Its lifespan opens and closes the backend's connections."""
+    servers, catalogue = backend.servers, backend.catalogue
+    admission, dispatcher = backend.admission, backend.dispatcher
+    rpc = Rpc(admission, catalogue, dispatcher, servers)
+    track, outside = Track(backend), Outside(settings, servers)
+    auth = Auth(
+        settings,
+        servers,
+        catalogue,
+        backend.redis,
+        backend.limits,
+        backend.signing,
+        backend.tokens,
+        backend.publications,
+    )
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Answer one request."""
-        headers = scope.get("headers", ())
-        if self._for_pages is not None and any(name == b"origin" for name, _ in headers):
-            await self._for_pages(scope, receive, send)
-        else:
-            await self._route(scope, receive, send)
+    # Routes are tried in order, so the busiest come first. Supabase's clients use /rest/v1.
+    routes = [
+        Route("/rpc/{function:path}", rpc.handle, methods=_ANY),
+        Route("/rest/v1/rpc/{function:path}", rpc.handle, methods=_ANY),
+        ViewRoute("/{view}", rpc.handle, catalogue),
+        ViewRoute("/rest/v1/{view}", rpc.handle, catalogue),
+        Route("/track", track.handle, methods=_ANY),
+        Route("/track/", track.handle, methods=_ANY),
+        Route("/track/gpslogger.properties", track.handle, methods=_ANY),
+        Route("/live/events", events, methods=_ANY),
+        *Tiles(servers, catalogue, admission, settings.map_style_url).routes(),
+        *auth.routes(),
+        *pages(
+            settings.map_style_url,
+            settings.map_style_origins,
+            public_push_key(settings),
+            terms_url=settings.terms_url,
+            privacy_url=settings.privacy_url,
+        ),
+        *Callbacks(settings, servers, catalogue).routes(),
+        *TelegramCallbacks(settings, servers, catalogue).routes(),
+        *GatewayCallbacks(settings, servers, catalogue).routes(),
+        Reports(admission, dispatcher, servers).route(),
+        Description(servers, catalogue, admission).route(),
+        *page(),
+        OutsideRoutes(catalogue, admission, dispatcher, outside).route(),
+        Osrm(catalogue, admission, dispatcher).route(),
+        redis_nodes(admission, backend.redis),
+        manual(),
+        # Starlette would redirect these, because only a slash sets them apart from a route.
+        *(
+            Route(path, _not_found, methods=_ANY)
+            for path in ("/rpc", "/rest/v1/rpc", "/live/events/")
+        ),
+    ]
 
-    async def _route(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Route a request.
+    middleware = []
+    if settings.otlp_endpoint is not None:
+        from api.monitoring.telemetry import Traced
 
-        The busiest paths bypass Starlette, whose middleware would cost a tenth of a request's CPU
-        time.
-        """
-        path = scope.get("path", "").removeprefix(SUPABASE_PREFIX)
-        if scope["type"] == "http" and (path.startswith(PREFIX) or self._catalogue.has_view(path)):
-            await self._rpc(scope, receive, send)
-        elif scope["type"] == "http" and scope["path"] in trackers.PATHS:
-            await self._track(scope, receive, send)
-        elif scope["type"] == "http" and scope["path"] == events.PATH:
-            await self._events(scope, receive, send)
-        else:
-            await self._web(scope, receive, send)
+        middleware.append(Middleware(Traced, servers, settings.otlp_endpoint))
+    if settings.cors_origins:
+        middleware.append(cors.allowing(settings.cors_origins))
+    middleware.append(Middleware(RequestLogMiddleware, backend.log))
 
     @contextlib.asynccontextmanager
-    async def _lifespan(self, _app: Starlette) -> AsyncIterator[None]:
-        await self._backend.open()
+    async def lifespan(_app: Starlette) -> AsyncIterator[None]:
+        await backend.open()
         yield
-        await self._outside.close()
-        await self._track.close()
-        await self._backend.close()
-        self._auth.close()
+        await outside.close()
+        await track.close()
+        await backend.close()
+        auth.close()
 
-    def _refusal(self, code: str) -> RequestError:
-        """Build the error for this code, with the message from the catalogue (the API's metadata,
-        cached from the database).
+    return Starlette(
+        routes=routes,
+        middleware=middleware,
+        exception_handlers=exception_handlers(catalogue),
+        lifespan=lifespan,
+    )
 
-        If the catalogue is not loaded yet, return a 503 error instead.
-        """
-        try:
-            return self._catalogue.contents.error(code)
-        except RequestError as unknown:
-            return unknown
+
+async def _not_found(_request: Request) -> Response:
+    raise no_such_path()

@@ -15,7 +15,6 @@ from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.http.request_log import RequestLog
 from api.rpc.call import Dispatcher
-from api.rpc.endpoint import Rpc
 from api.rpc.group_commit import GroupCommit
 from api.rpc.publications import Publications
 from api.rpc.route_engine import RouteEngine
@@ -55,7 +54,6 @@ class Backend:
             self.publications,
             self.route_engine,
         )
-        self.rpc = Rpc(self.log, self.admission, self.catalogue, self.dispatcher, self.servers)
         self.live = FanOut(self.servers, self.catalogue, self.redis, self.tokens)
         self._reloads: set[asyncio.Task[None]] = set()
 

@@ -112,7 +112,7 @@ class Osrm:
                 "safe_routes",
                 _arguments(profile, positions, options),
                 caller,
-                request.scope["trace"],
+                request.state.call.trace,
                 path=PATH,
             )
         )

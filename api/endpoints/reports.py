@@ -36,7 +36,7 @@ class Reports:
         named = {"report_id": str(request.path_params["id"])}
         # Read on the primary: a standby may not yet have a report that was just announced as ready.
         answer = await self._dispatcher.call_by_name(
-            *("report_content", named, caller, request.scope["trace"]),
+            *("report_content", named, caller, request.state.call.trace),
             path="/reports",
             is_newest=True,
         )

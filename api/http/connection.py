@@ -8,7 +8,7 @@ misses:
 - HTTP versions other than 1.0 and 1.1;
 - the body of an upgrade request, which llhttp would parse as the next request.
 
-uvicorn has no public hook for these, so this module and `cycle` extend its internal classes.
+uvicorn has no public hook for these, so this module extends its internal classes.
 """
 
 import asyncio
@@ -18,9 +18,12 @@ from urllib.parse import unquote
 
 import httptools
 from uvicorn.protocols.http.flow_control import HIGH_WATER_LIMIT
-from uvicorn.protocols.http.httptools_impl import STATUS_LINE, HttpToolsProtocol
+from uvicorn.protocols.http.httptools_impl import (
+    STATUS_LINE,
+    HttpToolsProtocol,
+    RequestResponseCycle,
+)
 
-from api.http.cycle import Cycle
 from api.http.traffic import BODY_S, HEAD_S, KEEP_ALIVE_S, LINGER_S, RATE, WRITE_S, Traffic
 from api.shared.errors import RequestError, unavailable
 
@@ -56,7 +59,7 @@ class Connection(HttpToolsProtocol):
     """A connection on the public port. `Traffic.look` checks its timeouts once a second."""
 
     server_state: Traffic
-    cycle: Cycle | None  # type: ignore[assignment]
+    cycle: RequestResponseCycle | None  # type: ignore[assignment]
 
     def connection_made(self, transport: Any) -> None:
         """Set up the connection, and reject it if the process already has too many."""
@@ -157,7 +160,7 @@ class Connection(HttpToolsProtocol):
         self._in_head, self._received = False, 0
         self._since = self.traffic.now
         before = self.cycle
-        self.cycle = cycle = Cycle(
+        self.cycle = cycle = RequestResponseCycle(
             scope=scope,
             transport=self._lingering_transport,  # type: ignore[arg-type]
             flow=self.flow,
@@ -317,7 +320,7 @@ class Connection(HttpToolsProtocol):
             self._take_from_application(cycle)
             self._send(error)
 
-    def _take_from_application(self, cycle: Cycle) -> None:
+    def _take_from_application(self, cycle: RequestResponseCycle) -> None:
         """Make the application see the client as disconnected, so that it sends nothing."""
         cycle.disconnected = True
         cycle.message_event.set()

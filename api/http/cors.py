@@ -4,8 +4,8 @@ Callers authenticate with headers that the page sets itself, never with cookies.
 therefore not allowed, and the origin only decides which pages may read the responses.
 """
 
+from starlette.middleware import Middleware
 from starlette.middleware.cors import CORSMiddleware
-from starlette.types import ASGIApp
 
 _METHODS = ("GET", "HEAD", "POST", "PATCH", "DELETE")
 _EXPOSED_HEADERS = (
@@ -18,10 +18,10 @@ _MAX_AGE = 86400
 """How many seconds a browser may cache a preflight response. Chrome caps this at 7200."""
 
 
-def allowing(application: ASGIApp, origins: str) -> ASGIApp:
-    """Wrap the application in CORS middleware. `origins` is comma-separated; `*` allows any."""
-    return CORSMiddleware(
-        application,
+def allowing(origins: str) -> Middleware:
+    """Return the CORS middleware. `origins` is comma-separated; `*` allows any."""
+    return Middleware(
+        CORSMiddleware,
         allow_origins=[origin.strip() for origin in origins.split(",")],
         allow_methods=_METHODS,
         # Allow any request header, because apps and their libraries add headers of their own.

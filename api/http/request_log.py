@@ -34,12 +34,8 @@ class Call:
     headers: dict[bytes, bytes]
     trace: Trace
     began: float = field(default_factory=perf_counter)
-    function: str = UNKNOWN
-    """The request's label in metrics and logs: the name of the SQL function, or the path of a route
-    outside `/rpc`.
-
-    It stays `UNKNOWN` until the function or route is known to exist.
-    """
+    function: str = ""
+    """The label in metrics and logs, such as an SQL function. The default is the route's path."""
     mistake: str | None = None
     """The type and location of an unexpected exception in our own code."""
     is_shed: bool = False
@@ -67,6 +63,7 @@ class RequestLog:
     def ended(self, call: Call, status: int, body: bytes) -> None:
         """Record a finished request. `body` is read only if the status is an error."""
         self._in_flight -= 1
+        call.function = call.function or UNKNOWN
         seconds = perf_counter() - call.began
         kind = status // 100
         durations = self._durations.get((call.function, kind))

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Any
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from api.database.servers import Servers
-from api.endpoints.trackers.endpoint import PATHS as TRACKER_PATHS
 from api.rpc.endpoint import PREFIX
 from common.system import tracing
 
@@ -95,6 +94,4 @@ def _route(scope: Scope, status: int) -> str:
     """
     if scope["path"].startswith(PREFIX):
         return f"{PREFIX}{{function}}" if status == 404 else str(scope["path"])
-    if scope["path"] in TRACKER_PATHS:
-        return str(scope["path"])
     return str(getattr(scope.get("route"), "path", "unknown"))

@@ -8,7 +8,8 @@ import re
 from http.cookies import CookieError, SimpleCookie
 
 import orjson
-from starlette.types import Receive, Scope
+from starlette.requests import Request
+from starlette.responses import Response
 
 from api.callers.admission import Admission
 from api.callers.api_keys import HEADER
@@ -19,9 +20,9 @@ from api.database.batches import BODY_LIMIT
 from api.database.consistency import Position
 from api.database.servers import Servers, was_read_on_standby
 from api.http.caching import revalidated
-from api.http.endpoint import Answer, BareEndpoint
+from api.http.request_log import UNKNOWN
 from api.http.request_log import Call as Running
-from api.http.request_log import RequestLog
+from api.http.responses import response
 from api.rpc.answer import answer
 from api.rpc.call import Call, Dispatcher, Result
 from api.rpc.group_commit import RECORD_POINTS
@@ -48,24 +49,28 @@ _BY_STANDBY = (b"server-timing", b"db;desc=standby")
 _SECRET_HEADERS = (b"authorization", b"cookie", HEADER, b"apikey")
 
 
-class Rpc(BareEndpoint):
-    """The ASGI endpoint. For speed, it creates no request or response objects."""
+class Rpc:
+    """Serves the functions and views of the catalogue."""
 
     def __init__(
-        self,
-        log: RequestLog,
-        admission: Admission,
-        catalogue: Catalogue,
-        dispatcher: Dispatcher,
-        servers: Servers,
+        self, admission: Admission, catalogue: Catalogue, dispatcher: Dispatcher, servers: Servers
     ) -> None:
-        super().__init__(log)
         self._admission = admission
         self._catalogue = catalogue
         self._dispatcher = dispatcher
         self._servers = servers
 
-    async def _answer(self, scope: Scope, receive: Receive, running: Running) -> Answer:
+    async def handle(self, request: Request) -> Response:
+        """Answer one request, or raise RequestError."""
+        running: Running = request.state.call
+        running.function = UNKNOWN
+        answered = response(*await self._answer(request, running))
+        if request.method == "HEAD":  # PostgREST sends no length either.
+            del answered.headers["content-length"]
+        return answered
+
+    async def _answer(self, request: Request, running: Running) -> tuple[int, Headers, bytes]:
+        scope, receive = request.scope, request.receive
         method: str = scope["method"]
         path: str = scope["path"].removeprefix(SUPABASE_PREFIX)
         if method not in _METHODS:

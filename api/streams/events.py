@@ -1,8 +1,4 @@
-"""`GET /live/events`: the live stream as Server-Sent Events, for networks that block WebSockets.
-
-The API serves it outside Starlette. The request metrics cover only the time until the stream
-starts, because a stream never ends by itself.
-"""
+"""`GET /live/events`: the live stream as Server-Sent Events, for networks that block WebSockets."""
 
 import asyncio
 import contextlib
@@ -15,9 +11,8 @@ import orjson
 from starlette.types import Receive, Scope, Send
 
 from api.callers.tokens import invalid
-from api.http.request_log import RequestLog, error_location
-from api.http.trace import REQUEST_ID
-from api.shared.errors import NOSNIFF, PRIVATE, RequestError, mistake
+from api.http.responses import response
+from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError
 from api.streams import codes
 from api.streams.access import Guest
 from api.streams.codes import ClosedError
@@ -25,9 +20,7 @@ from api.streams.connection import PING_S, SLOW_LIMIT
 from api.streams.fan_out import FanOut
 from api.streams.metrics import CLOSED, CONNECTIONS
 
-PATH = "/live/events"
 _STATUSES = {codes.BAD_TOKEN: 401, codes.NOT_ALLOWED: 403, codes.NO_SHARE: 404}
-_ONCE_HEADERS = [(b"content-type", b"application/json; charset=utf-8"), PRIVATE, NOSNIFF]
 _HEADERS = [
     (b"content-type", b"text/event-stream; charset=utf-8"),
     PRIVATE,
@@ -39,9 +32,8 @@ _HEADERS = [
 class Events:
     """The ASGI endpoint of the event stream."""
 
-    def __init__(self, live: FanOut, calls: RequestLog) -> None:
+    def __init__(self, live: FanOut) -> None:
         self._live = live
-        self._calls = calls
         self._streams: set[_Stream] = set()
         CONNECTIONS.labels("events").set_function(lambda: len(self._streams))
 
@@ -52,41 +44,22 @@ class Events:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve one request until the client disconnects."""
-        call = self._calls.began(scope)
-        call.function = PATH
-        name = (REQUEST_ID, call.trace.request_id.encode())
+        if scope["method"] != "GET":
+            raise RequestError(405, "PGRST117", "The method must be GET", headers={"allow": "GET"})
+        headers = dict(scope["headers"])
+        asked = dict(parse_qsl(scope["query_string"].decode("latin-1")))
         stream = _Stream(self._live)
-        snapshot = None
         try:
-            try:
-                if scope["method"] != "GET":
-                    raise RequestError(
-                        405, "PGRST117", "The method must be GET", headers={"allow": "GET"}
-                    )
-                asked = dict(parse_qsl(scope["query_string"].decode("latin-1")))
-                if asked.get("once") == "true":
-                    snapshot = await self._once(call.headers, asked)
-                else:
-                    await stream.begin(call.headers, asked)
-            except Exception as error:
-                refusal = self._refusal(error)
-                if refusal.status == 500:
-                    call.mistake = error_location(error)
-                status, headers, body = refusal.answer()
-                headers += [(b"content-length", b"%d" % len(body)), name]
-                self._calls.ended(call, status, body)
-                await send({"type": "http.response.start", "status": status, "headers": headers})
-                await send({"type": "http.response.body", "body": body})
+            if asked.get("once") == "true":
+                snapshot = await self._once(headers, asked)
+                await response(200, [JSON, PRIVATE, NOSNIFF], snapshot)(scope, receive, send)
                 return
-            self._calls.ended(call, 200, b"")
-            if snapshot is not None:
-                headers = [*_ONCE_HEADERS, (b"content-length", b"%d" % len(snapshot)), name]
-                await send({"type": "http.response.start", "status": 200, "headers": headers})
-                await send({"type": "http.response.body", "body": snapshot})
-                return
+            await stream.begin(headers, asked)
             self._streams.add(stream)
-            await send({"type": "http.response.start", "status": 200, "headers": [*_HEADERS, name]})
+            await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
             await stream.run(receive, send)
+        except ClosedError as error:
+            raise self._refusal(error) from None
         finally:
             self._streams.discard(stream)
             stream.leave()
@@ -96,17 +69,12 @@ class Events:
         guest = await _guest(self._live, headers)
         return await self._live.look(guest, _topic(guest, asked), _last_seq(headers, asked))
 
-    def _refusal(self, error: Exception) -> RequestError:
-        match error:
-            case RequestError():
-                return error
-            case ClosedError() if error.code == codes.NO_SHARE:
-                return self._live.error("SR096", error.details)
-            case ClosedError() if error.code == codes.BAD_TOKEN:
-                return invalid("PGRST301", error.reason)
-            case ClosedError():
-                return RequestError(_STATUSES.get(error.code, 503), "42501", error.reason)
-        return mistake()
+    def _refusal(self, error: ClosedError) -> RequestError:
+        if error.code == codes.NO_SHARE:
+            return self._live.error("SR096", error.details)
+        if error.code == codes.BAD_TOKEN:
+            return invalid("PGRST301", error.reason)
+        return RequestError(_STATUSES.get(error.code, 503), "42501", error.reason)
 
 
 class _Stream:

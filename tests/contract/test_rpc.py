@@ -278,7 +278,8 @@ def test_other_methods_are_refused(client: httpx.Client, method: str) -> None:
 
 
 def test_other_paths_give_404(client: httpx.Client) -> None:
-    for path in ("/rpc", "/rpc/a/b", "/journeys", "/live", "/ready", "/metrics"):
+    near_misses = ("/rpc", "/rest/v1/rpc", "/rpc/a/b", "/live/events/")
+    for path in (*near_misses, "/journeys", "/live", "/ready", "/metrics"):
         assert_error(client.get(path), 404, "PGRST125")
 
 

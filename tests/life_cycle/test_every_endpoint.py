@@ -1,9 +1,9 @@
 """No endpoint escapes the properties unnoticed."""
 
-from api.app import Application
-from api.endpoints.trackers import endpoint as trackers
+from api.app import create_app
+from api.backend import Backend
 from api.live import gateway
-from api.streams import events
+from api.streams.events import Events
 from common.settings import Settings
 from tests.life_cycle.calls import CALLS
 from tests.life_cycle.exemptions import EXEMPT
@@ -24,15 +24,16 @@ def test_every_function_is_called_or_exempt(town: Town):
 
 
 def test_every_route_is_called_or_exempt():
-    application = Application(Settings(jwt_secret="a-secret-that-no-token-here-is-signed-with"))
-    routes = {
+    settings = Settings(jwt_secret="a-secret-that-no-token-here-is-signed-with")
+    backend = Backend(settings)
+    routes = {f"GET {gateway.PATH}"} | {
         f"{method} {route.path}"
-        for route in application._web._starlette.routes
-        for method in route.methods - {"HEAD"}
+        for route in create_app(settings, backend, Events(backend.live)).routes
+        # The test above covers the functions and views.
+        if not route.path.startswith(("/rpc", "/rest/v1", "/{view}", "/live/events/"))
+        for method in route.methods - {"HEAD"} or ("GET", "POST")
     }
-    # These paths bypass Starlette's route table.
-    routes |= {f"{method} {path}" for path in trackers.PATHS for method in ("GET", "POST")}
-    routes |= {f"GET {events.PATH}", f"GET {gateway.PATH}"}
+    routes.remove("POST /live/events")  # The endpoint itself refuses that method.
     assert sorted(routes - CALLED - set(EXEMPT)) == [], ADVICE
 
 

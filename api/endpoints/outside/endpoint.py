@@ -57,7 +57,7 @@ class OutsideRoutes:
         async def ours() -> str:
             """Call `safe_routes` as this caller."""
             return await self._dispatcher.call_by_name(
-                "safe_routes", named, caller, request.scope["trace"], path=PATH
+                "safe_routes", named, caller, request.state.call.trace, path=PATH
             )
 
         answer = await self._walks(ours, named)

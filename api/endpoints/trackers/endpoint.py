@@ -11,6 +11,8 @@ from hashlib import sha256
 
 import asyncpg
 import orjson
+from starlette.requests import Request
+from starlette.responses import Response
 from starlette.types import Receive, Scope
 
 from api.backend import Backend
@@ -18,14 +20,13 @@ from api.callers.tokens import ANONYMOUS
 from api.endpoints.trackers import formats
 from api.endpoints.trackers.formats import Report
 from api.endpoints.trackers.reports import Reports, as_caller
-from api.http.endpoint import Answer, BareEndpoint
 from api.http.request_log import Call
+from api.http.responses import response
 from api.rpc.body import whole_body
 from api.shared.caller import Caller
 from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError
 
 _TRACK, _GPSLOGGER = "/track", "/track/gpslogger.properties"
-PATHS = frozenset({_TRACK, f"{_TRACK}/", _GPSLOGGER})
 
 _CLASS = "trackers"
 # The most points that record_points accepts in one call. The largest batch that the Overland app
@@ -65,11 +66,10 @@ time_before_logging=30
 _TEXT = (b"content-type", b"text/plain; charset=utf-8")
 
 
-class Track(BareEndpoint):
-    """The ASGI endpoint. Like `/rpc`, it avoids the cost of Starlette's layers."""
+class Track:
+    """Takes the positions and calls for help of tracker apps."""
 
     def __init__(self, backend: Backend) -> None:
-        super().__init__(backend.log)
         self._catalogue, self._limits = backend.catalogue, backend.limits
         self._overload = backend.overload
         self._reports = Reports(backend.servers, backend.dispatcher, backend.publications)
@@ -81,23 +81,25 @@ class Track(BareEndpoint):
         """Store the messages that are still waiting for a group commit."""
         await self._reports.close()
 
-    async def _answer(self, scope: Scope, receive: Receive, call: Call) -> Answer:
+    async def handle(self, request: Request) -> Response:
+        """Answer one request, or raise RequestError."""
+        scope, call = request.scope, request.state.call
         call.function = _GPSLOGGER if scope["path"] == _GPSLOGGER else _TRACK
         if scope["method"] not in ("GET", "POST"):
             refusal = f"Unsupported HTTP method: {scope['method']}"
             raise RequestError(405, "PGRST117", refusal, headers={"allow": "GET,POST"})
         try:
-            return await self._accept(scope, await self._body(receive, call), call)
+            return await self._accept(scope, await self._body(request.receive, call), call)
         except asyncpg.PostgresError as error:
             raise _retryable(self._catalogue.refusal(error, is_known=True)) from None
 
-    async def _accept(self, scope: Scope, body: bytes, call: Call) -> Answer:
+    async def _accept(self, scope: Scope, body: bytes, call: Call) -> Response:
         query, authorization = scope["query_string"], call.headers.get(b"authorization")
         client = scope["client"][0] if scope["client"] else ""
         if call.function == _GPSLOGGER:
             key = formats.key_outside_body(query, authorization)
             profile = _GPSLOGGER_PROFILE.format(url=await self._checked_url(key, client), key=key)
-            return 200, [_TEXT, PRIVATE, NOSNIFF], profile.encode()
+            return response(200, [_TEXT, PRIVATE, NOSNIFF], profile.encode())
         if len(body) > _LARGE_BODY:
             # Check the key before parsing megabytes, because nginx does not rate-limit this path.
             await self._checked_url(formats.key_outside_body(query, authorization), client)
@@ -110,7 +112,7 @@ class Track(BareEndpoint):
             answer = await self._sos(_digest(report.key), report, call)
         else:
             answer = await self._positions(_digest(report.key), report, call, client)
-        return 200, [JSON, PRIVATE, NOSNIFF], answer
+        return response(200, [JSON, PRIVATE, NOSNIFF], answer)
 
     async def _body(self, receive: Receive, call: Call) -> bytes:
         try:

@@ -1,27 +1,30 @@
-"""Routes outside `/rpc` return errors in the API's format, and the pages that links in messages
+"""Routes return errors in the API's format, and the pages that links in messages
 open work on old phones.
 """
 
 import asyncio
-import contextlib
 import logging
 import re
+import traceback
 from collections.abc import AsyncIterator
 from typing import cast
 
 import httpx
 import pytest
 from starlette.applications import Starlette
+from starlette.middleware import Middleware
 from starlette.requests import Request
-from starlette.responses import Response
+from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
 from api.catalogue.cache import Catalogue
 from api.endpoints.pages.console import FOLDER, NAMES
+from api.http.log_middleware import RequestLogMiddleware
 from api.http.request_log import RequestLog
-from api.http.routing import Web
+from api.http.responses import exception_handlers
 from api.shared.errors import OverloadedError, RequestError
 
+_NUMBER = "+447700900123"
 _NO_CATALOGUE = cast(Catalogue, None)  # These routes call no SQL function.
 
 
@@ -34,12 +37,15 @@ async def _shed(_request: Request) -> Response:
 
 
 async def _failing(_request: Request) -> Response:
-    raise ValueError("+447700900123")
+    raise ValueError(_NUMBER)
 
 
-@contextlib.asynccontextmanager
-async def _lifespan(_app: Starlette) -> AsyncIterator[None]:
-    yield
+async def _breaking_off(_request: Request) -> Response:
+    async def chunks() -> AsyncIterator[bytes]:
+        yield b"first"
+        raise ValueError(_NUMBER)
+
+    return StreamingResponse(chunks())
 
 
 def ask(method: str, path: str) -> httpx.Response:
@@ -48,8 +54,14 @@ def ask(method: str, path: str) -> httpx.Response:
             Route("/refusing", _refusing, methods=["POST"]),
             Route("/shed", _shed),
             Route("/failing/{code}", _failing),
+            Route("/breaking-off", _breaking_off),
         ]
-        transport = httpx.ASGITransport(Web(RequestLog(), _NO_CATALOGUE, routes, _lifespan))
+        app = Starlette(
+            routes=routes,
+            middleware=[Middleware(RequestLogMiddleware, RequestLog())],
+            exception_handlers=exception_handlers(_NO_CATALOGUE),
+        )
+        transport = httpx.ASGITransport(app)
         async with httpx.AsyncClient(transport=transport, base_url="http://api") as client:
             return await client.request(method, path)
 
@@ -92,6 +104,12 @@ def test_an_exception_is_logged_without_its_message(caplog: pytest.LogCaptureFix
     ours = [vars(record) for record in caplog.records if record.name.startswith("saferoute")]
     assert "ValueError in _failing" in str(ours)
     assert not any(secret in str(ours) for secret in ("447700", "123456"))
+
+
+def test_an_exception_in_a_stream_reaches_the_server_without_its_message() -> None:
+    with pytest.raises(RuntimeError, match="ValueError in") as raised:
+        ask("GET", "/breaking-off")
+    assert _NUMBER not in "".join(traceback.format_exception(raised.value))
 
 
 @pytest.mark.parametrize("name", ["shared", "taps", *NAMES])
