@@ -23,7 +23,7 @@ from bench.harness.figures import seconds_of
 from bench.harness.postgres import BenchServer, bench_server
 from bench.harness.processes import SAFEROUTE
 from bench.harness.servers import api, bench_redis, pair, settings_for
-from bench.places import alerts, doors, large_city
+from bench.places import alerts, doors, large_city, spellings
 from bench.places.queries import Case, cases
 from bench.report import Result, update_result
 
@@ -113,6 +113,14 @@ def search() -> Iterator[Result]:
         yield Result(measure, own, "ms", against, own / peer, "<= 3", ROUNDS)
 
 
+def addresses() -> Iterator[Result]:
+    """Search one database of three cities for addresses as people write them."""
+    with bench_server() as server:
+        drawn = {city: load(server, city) for city in NUMBER_FIRST}
+        with server.connect() as connection:
+            yield from spellings.results(connection, drawn)
+
+
 def million() -> Iterator[Result]:
     """Compare search times in a map of a million places and in Helsinki.
 
@@ -183,6 +191,7 @@ def ends() -> Iterator[Result]:
 
 PARTS: dict[str, Callable[[], Any]] = {
     "search": search,
+    "addresses": addresses,
     "million": million,
     "imports": imports,
     "doors": ends,

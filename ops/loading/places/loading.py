@@ -15,13 +15,14 @@ from common.system import heap
 from ops.loading.osm_files import not_whole, open_map
 from ops.loading.places import access
 from ops.loading.places import tags as osm_tags
+from ops.loading.places.addresses import main_address, second_address
 from ops.loading.places.hours import PlaceHours, Schedule
 from ops.loading.places.reader import MapObject, ObjectReader
 from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
 from ops.loading.tag_rules import Rules
 
-READER = 5
+READER = 6
 """The version of the code that reads places. Increase it if a change yields different places from
 the same file, so that the next import reads the file again.
 """
@@ -138,10 +139,12 @@ def _object_rows(
     elif barrier := access.barrier(tags, rules, drawing):
         yield _shape_row(found.wkb, False, "barriers", barrier)
     kind = osm_tags.place_kind(tags, is_node=found.is_node)
-    house_number = tags.get("addr:housenumber")
+    street, house_number = main_address(tags)
     postcode = tags.get("addr:postcode", "").strip()[:100] or None
     if not (drawing or kind or house_number or postcode):
         return
+    if second := second_address(tags):
+        yield found.wkb, found.is_area, *[None] * 5, *second, None, None, *Schedule(), postcode
     help_kind = osm_tags.help_kind(tags, kind) if kind else None
     opening_hours = tags.get("opening_hours") if help_kind else None
     yield (
@@ -151,7 +154,7 @@ def _object_rows(
         kind,
         name,
         (kind and osm_tags.other_names(tags)) or None,
-        tags.get("addr:street") or tags.get("addr:place"),
+        street,
         house_number,
         help_kind,
         opening_hours,

@@ -22,7 +22,10 @@ STREET_NAME_KEYS = (*_NAME_KEYS, *(f"name:{language}" for language in _LANGUAGES
 The place reader skips streets that have none of these keys. Each key is listed explicitly, because
 osmium cannot filter keys by a pattern.
 """
-_ADDRESS_KEYS = ("addr:housenumber", "addr:housename", "addr:postcode")
+_ADDRESS_KEYS = (
+    *("addr:housenumber", "addr:conscriptionnumber", "addr:streetnumber"),
+    *("addr:housename", "addr:postcode"),
+)
 KEYS = frozenset({*_KIND_KEYS, *_ADDRESS_KEYS, "waterway", "entrance", "barrier"})
 """An object needs one of these tag keys to be searched, drawn, or heeded at the end of a walk."""
 

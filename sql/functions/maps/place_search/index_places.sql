@@ -17,6 +17,13 @@ begin
         select o.name, array_agg(o.other_name) as names from core.other_street_names as o where o.city_id = p_city_id group by o.name
     ),
 
+    area_names as (
+        select core.plain_words(p.name) as words, max(p.other_names) as names
+        from core.places as p
+        where p.city_id = p_city_id and p.kind in ('village', 'hamlet', 'suburb', 'quarter', 'neighbourhood')
+        group by words
+    ),
+
     streets as (select s.* from core.named_streets as s where s.city_id = p_city_id),
 
     sources (street_number, geom, importance, kind, name, address, names) as (
@@ -25,12 +32,16 @@ begin
         from streets as s
         left join other_names as o on o.name = s.name
         union all
-        -- Also index street names that occur only in addresses. They may name a square, a street that cannot be walked,
-        -- or a street in another spelling.
-        select null, (array_agg(a.geom))[1], 0.2, 'street', a.street collate "default", null, array[a.street collate "default"]
-        from core.addresses as a
-        where a.city_id = p_city_id and not exists (select from streets as s where s.name = a.street)
-        group by a.street
+        -- Also index street names that occur only in addresses. They may name an area, a square, a street that cannot
+        -- be walked, or a street in another spelling.
+        select null, a.geom, 0.2, 'street', a.street, null, a.street || n.names
+        from (
+            select a.street collate "default", (array_agg(a.geom))[1]
+            from core.addresses as a
+            where a.city_id = p_city_id and not exists (select from streets as s where s.name = a.street)
+            group by a.street
+        ) as a (street, geom)
+        left join area_names as n on n.words = core.plain_words(a.street)
         union all
         select
             null, p.geom,

@@ -25,8 +25,9 @@ begin
         -- number (it may belong to the house number).
         continue when v_count > 1 and (
             not v_term.is_required
-            or v_at = v_count and v_term.word ~ '^[a-z]{1,2}$' and v_required <> '{}'
-            or v_has_distinctive and v_term.word ~ '^([a-z]|bis|ter)$' and p_terms[v_at - 1].word ~ '^[0-9]+$');
+            or v_at = v_count and octet_length(v_term.word) <= 2 and v_term.word ~ '^[a-z]+$' and v_required <> '{}'
+            or v_has_distinctive and p_terms[v_at - 1].word ~ '^[0-9]+$'
+                and (v_term.word in ('bis', 'ter') or length(v_term.word) = 1 and v_term.word ~ '^[a-z]+$'));
         if v_term.word ~ '^[0-9]' then
             v_numbered := v_term.indexed;
         end if;

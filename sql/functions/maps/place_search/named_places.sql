@@ -7,6 +7,9 @@ declare
     v_entry core.search_entries;
     v_number integer;
     v_typed text;
+    v_city_id integer;
+    v_country text;
+    v_numbering text;
     v_other_street text;
     v_neighbour geometry;
     v_streets integer := 0;
@@ -21,41 +24,38 @@ begin
             )::core.found_place;
             continue;
         end if;
-        v_streets := v_streets + 1;
-        continue when v_streets > 10;
-        v_number := substring(v_match.number_words[1] from '^[0-9]+');
-        -- The whole house number as it was typed, such as "14b", "14 b" at the end of the address, or "12/3".
-        v_typed := coalesce(
-            substring(p_query from '(?<![0-9])' || v_number
-                || '(?!st|nd|rd|th|er)(?:[a-zа-я][a-zа-я0-9]*| 1/2|[-/弄][0-9]+[a-z]?| [a-zа-я](?=,|$))?(?![0-9])'),
-            v_match.number_words[1]);
-        -- A letter or "bis" before the street's name belongs to the number, unless it may be a point of the compass.
-        if v_match.number_words[2] = any(v_match.other_words) and v_match.number_words[2] ~ '^([a-df-mo-rt-vx-z]|bis|ter|quater)$'
-            and p_query ~ ('(?<![0-9])' || v_number || ' ' || v_match.number_words[2]) then
-            v_typed := v_number || ' ' || v_match.number_words[2];
+        continue when v_entry.kind = 'street' and v_streets = 10;
+        v_typed := core.typed_house_number(p_query, v_match.number_words, v_match.other_words);
+        if v_entry.kind <> 'street' then
+            v_missing := v_missing || row(
+                v_entry.city_id, v_entry.name, v_entry.kind, v_entry.lon, v_entry.lat, v_entry.street_address,
+                v_typed, format('House number %s was not found. This is the area.', v_typed), v_match.score
+            )::core.found_place;
+            continue;
         end if;
-        -- A word such as "Close" was typed in place of a word of the name, such as "Road".
-        v_other_street := case when not v_match.is_whole_name and v_match.other_words is not null and exists (
+        v_streets := v_streets + 1;
+        v_number := substring(v_match.number_words[1] from '^[0-9]+');
+        if v_entry.city_id is distinct from v_city_id then
+            select c.city_id, (core.city_facts(c)).country into v_city_id, v_country
+            from core.cities as c where c.city_id = v_entry.city_id;
+            v_numbering := core.house_numbering(v_country);
+        end if;
+        -- A word such as "Close" was typed in place of a word of the name, such as "Road". The names of Japanese
+        -- neighbourhoods differ so little that every word counts.
+        v_other_street := case when not v_match.is_whole_name and (v_country = 'JP' or v_match.other_words is not null and exists (
             select from core.search_synonyms as y where y.word = any(v_match.other_words) and length(y.word) > 1 and y.spellings <> '{}'
-        ) then format('No street of that exact name was found. This is %s.', v_entry.name) end;
+        )) then format('No street of that exact name was found. This is %s.', v_entry.name) end;
         return query
         with houses as materialized (
             select
                 a.city_id, a.street, a.house_number, a.geom,
-                -- Rank the exact house number first: "14 B" above "14" if the letter was typed, and "3" above the range
-                -- "1-5".
-                case
-                    when n.plain = core.plain_house_number(array_to_string(v_match.number_words[:3], ' '))
-                        and cardinality(v_match.number_words) > 1 then 3
-                    when v_match.number_words[2] ~ '^[a-z0-9]'
-                        and n.plain = core.plain_house_number(v_match.number_words[1] || ' ' || v_match.number_words[2]) then 2
-                    when n.plain = core.plain_house_number(v_typed) then 1
-                    when v_typed = v_number::text and a.house_number ~ '^[0-9]+ ?[-–] ?[0-9]+$' then 0.8
-                    else 0.7
-                end as fit
+                core.house_number_fit(a.house_number, v_typed, v_match.number_words, v_numbering) as fit
             from core.addresses as a
-            cross join lateral (select core.plain_house_number(a.house_number) offset 0) as n (plain)
-            where a.city_id = v_entry.city_id and a.street = v_entry.name collate "C" and a.number = v_number
+            where a.city_id = v_entry.city_id and a.street = v_entry.name collate "C"
+                -- Only the first of two numbers is indexed, so the second is looked for along the whole street.
+                and a.number >= case when v_numbering = 'second' then 0 else v_number end
+                and a.number <= case when v_numbering = 'second' then 999999 else v_number end
+                and (a.number = v_number or substring(ltrim(split_part(a.house_number, '/', 2)) from '^[0-9]+') = v_number::text)
                 -- Skip addresses that are far from this street. They belong to another street of the same name, which
                 -- has its own entry.
                 and not exists (
@@ -66,14 +66,14 @@ begin
         )
 
         select
-            h.city_id, core.address_text(h.street collate "default", h.house_number, (core.city_facts(c)).country), 'address',
+            h.city_id, core.address_text(h.street collate "default", h.house_number, v_country), 'address',
             st_x(h.geom), st_y(h.geom), coalesce(s.instead, s.typed), m.missing,
             nullif(concat_ws(' ',
                 v_other_street, 'House number ' || m.missing || ' is not on the map. This is number ' || h.house_number || '.',
+                case when h.fit = 0.75 then format('%s is only the first part of this house number.', v_typed) end,
                 'This house is nearer to ' || s.instead || ' than to ' || s.typed || '.'), ''),
             v_match.score + v_match.number_score * h.fit + case when s.typed is not null and s.instead is null then 0.15 else 0 end
         from houses as h
-        inner join core.cities as c on c.city_id = h.city_id
         cross join lateral core.typed_settlement(h.geom, v_match.other_words) as s
         cross join (select case when max(o.fit) <= 0.7 then v_typed end from houses as o) as m (missing)
         order by h.fit desc, h.house_number
@@ -101,5 +101,5 @@ end
 $$;
 
 comment on function core.named_places(text, float8, float8) is
-'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100. An address also has a notice if its street or its village is not the one that was typed.';
+'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100, and so is an area. An address also has a notice if its street or its village is not the one that was typed.';
 grant execute on function core.named_places(text, float8, float8) to saferoute_api;

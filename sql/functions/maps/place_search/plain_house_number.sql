@@ -2,7 +2,7 @@ create or replace function core.plain_house_number(p_number text) returns text
 language sql immutable parallel safe security invoker
 as $$
 select regexp_replace(
-    array_to_string(core.plain_words(case when p_number ~ '[а-я之]' then core.typed_address(p_number) else p_number end), ' '),
+    array_to_string(core.plain_words(case when p_number ~ '[а-я之½]|^(0|[Nn][Oo°ºr])' then core.typed_address(p_number) else p_number end), ' '),
     '(?<![0-9]) | (?![0-9])|[^a-z0-9 ]', '', 'g')
 $$;
 

@@ -14,8 +14,15 @@ begin
         v_text := replace(replace(replace(replace(translate(v_text, 'øłđðıħ', 'olddih'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th');
     end if;
     if octet_length(v_text) > length(v_text) then
+        if strpos(v_text, '丁目') > 0 then
+            v_text := replace(core.han_numbers(v_text, '丁目'), '丁目', 'chome ');
+        end if;
         -- Chinese and Japanese have no spaces, so each character counts as a word.
-        v_text := regexp_replace(core.latin_letters(v_text), '([\u3040-\u30ff\u3400-\u9fff])', ' \1 ', 'g');
+        v_text := regexp_replace(core.latin_letters(core.ascii_digits(v_text)), '([\u3040-\u30ff\u3400-\u9fff])', ' \1 ', 'g');
+    end if;
+    if strpos(v_text, 'chome') > 0 then
+        -- The number of a Japanese neighbourhood becomes the word "3chome", which cannot pass for a house number.
+        v_text := regexp_replace(v_text, '(?<=[0-9])[ -]chome', 'chome', 'g');
     end if;
     if strpos(v_text, '.') > 0 or strpos(v_text, '''') > 0 then
         -- "N.W." and "John's" are one word each, but "d'Italie" is two.
@@ -27,5 +34,5 @@ end
 $$;
 
 comment on function core.plain_words(text) is
-'Returns the words of the first 200 characters of a text, without accents, capitals and punctuation, and in Latin letters where core.latin_letters knows the script. Names and queries both pass through it.';
+'Returns the words of the first 200 characters of a text, without accents, capitals and punctuation, with the digits 0 to 9, and in Latin letters where core.latin_letters knows the script. Names and queries both pass through it.';
 grant execute on function core.plain_words(text) to saferoute_api;

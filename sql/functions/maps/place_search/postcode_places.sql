@@ -67,7 +67,12 @@ begin
         -- The areas of postcodes overlap, so a house that has this one outranks a house that only lies in its area.
         f.score + case when f.kind = 'address' and exists (
             select from core.addresses as a
+            cross join lateral coalesce(
+                v_rest_words[array_position(v_rest_words, a.number::text):], array[a.number::text]) as w (words)
             where a.postcode = v_code and a.number = any(v_numbers) and st_x(a.geom) = f.lon and st_y(a.geom) = f.lat
+                -- House 56 must not outrank the typed 56 bis, whose postcode the map lacks.
+                and (f.missing_house_number is not null or core.house_number_fit(
+                    a.house_number, core.typed_house_number(v_rest, w.words, w.words), w.words, 'plain') > 0.7)
         ) then 0.3 else 0.15 end
     from core.postcodes as p
     cross join lateral core.typed_places(v_rest, st_x(p.geom), st_y(p.geom)) as f

@@ -12,9 +12,13 @@ as $$
 declare
     v_words constant text[] := (core.plain_words(p_query))[:12];
     v_plain constant text := array_to_string(v_words, ' ');
-    -- Count the words before the first comma. Later words are usually the city and the postcode, so they are optional
-    -- and weigh half.
-    v_main_words constant integer := cardinality(core.plain_words(substring(p_query from '^[0-9, ]*[^,]{3,}(?=,)')));
+    -- Count the words before the first comma that does not follow a leading house number. Later words are usually the
+    -- city and the postcode, so they are optional and weigh half.
+    v_main_words constant integer := case when p_query like '%,%' then cardinality(core.plain_words(substring(
+        p_query from '^(?: *(?:[a-z]{1,2}-?)?[0-9](?:[0-9/. -]|bis|ter|quater|[a-zа-я](?![a-zа-я]))*,)*[^,]{3,}'))) end;
+    v_main_weight float8 := 0;
+    v_numbers integer := 0;
+    v_areas constant text[] := '{town,village,hamlet,suburb,quarter,neighbourhood,city_block,square,residential}';
     v_terms core.search_term[] := '{}';
     v_term core.search_term;
     v_total float8 := 0;
@@ -28,6 +32,12 @@ begin
         if v_at > v_main_words then
             v_term.weight := v_term.weight / 2;
             v_term.is_required := false;
+        -- The second part of a house number, as in "8-5", is in no name, so it need not match.
+        elsif v_numbers = 0 or ltrim(v_term.word, '0123456789') <> '' then
+            v_main_weight := v_main_weight + v_term.weight;
+        end if;
+        if v_term.word ~ '^[0-9]' then
+            v_numbers := v_numbers + 1;
         end if;
         v_total := v_total + v_term.weight;
         v_terms := v_terms || v_term;
@@ -52,7 +62,7 @@ begin
                     -- building, and the building's own search entry should rank first.
                     - case when e.kind = 'street' and e.street_number is null and h.weight = 0 then 0.03 else 0 end
             end as score,
-            case when h.weight > 0 then v_words[m.number_at:] end as number_words,
+            case when h.weight > 0 or e.kind = any(v_areas) then v_words[m.number_at:] end as number_words,
             m.is_exact, m.other_words, m.in_name >= e.weight as is_whole_name
         from (select distinct on (f.entry_id) f.* from unnest(v_found) as f) as e
         cross join lateral (
@@ -69,7 +79,11 @@ begin
             cross join lateral (
                 select
                     case
-                        when e.words @@ t.exact then 1
+                        when e.words @@ t.exact then case
+                            when v_numbers > 1 and e.kind = 'street' and t.may_be_house_number
+                                then core.number_in_name(v_words, t.ordinality::integer, e.plain_name)
+                            else 1
+                        end
                         when e.words @@ t.prefix then t.prefix_quality
                         when e.words @@ t.typo then 0.7
                         else 0
@@ -82,7 +96,7 @@ begin
         cross join lateral (
             select case when e.kind = 'street' and m.number_at is not null then v_terms[m.number_at].weight else 0 end as weight
         ) as h
-        where m.matched + h.weight >= v_total / 2
+        where m.matched + h.weight >= least(v_total / 2, v_main_weight)
             -- An entry that matches only by its kind must lie within 50 km, so that "pharmacy" finds none in another
             -- city.
             and (m.in_name > 0 and not m.is_kind or m.kind_quality > 0 and (
@@ -97,5 +111,5 @@ end
 $$;
 
 comment on function core.ranked_entries(text, tsquery, float8, float8) is
-'Returns the 30 best search entries for a query. If p_only is given, only entries with those tags are considered. A perfect match scores about 1, before core.distance_penalty is subtracted. For a street, number_words are the words of the query from the house number onwards, and number_score is the bonus to add if that house number exists. is_exact means that every word matched without a spelling correction. other_words are the words, apart from numbers, that are neither in the entry''s name nor in its address or city. is_whole_name means that the query has every word of the name.';
+'Returns the 30 best search entries for a query. If p_only is given, only entries with those tags are considered. A perfect match scores about 1, before core.distance_penalty is subtracted. For a street or an area, number_words are the words of the query from the house number onwards, and number_score is the bonus to add if that house number exists. is_exact means that every word matched without a spelling correction. other_words are the words, apart from numbers, that are neither in the entry''s name nor in its address or city. is_whole_name means that the query has every word of the name.';
 grant execute on function core.ranked_entries(text, tsquery, float8, float8) to saferoute_api;

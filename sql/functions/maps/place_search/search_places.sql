@@ -5,12 +5,15 @@ set plan_cache_mode = 'force_generic_plan'
 set enable_seqscan = 'off'
 set jit = 'off'
 as $$
+-- PostgreSQL caches only 32 compiled regular expressions. A search that uses more compiles all of them each time, which
+-- doubles its cost. So these functions prefer LIKE, and put a cheap test before a pattern that rarely matches.
 declare
     v_lon constant float8 := st_x(p_near);
     v_lat constant float8 := st_y(p_near);
-    v_is_link constant boolean := p_query ~* '\m(https?://|geo:)';
+    v_is_link constant boolean := strpos(p_query, ':') > 0 and p_query ~* '\m(https?://|geo:)';
     v_typed_postcode text;
-    v_text text := p_query;
+    v_query text;
+    v_text text;
     v_found core.found_place[];
     v_place core.found_place;
     v_earlier core.found_place;
@@ -20,19 +23,21 @@ begin
         perform core.fail('SR018', format('query has %s characters; at most 200 are allowed', length(p_query)));
     end if;
     perform core.refuse_swapped(p_near);
-    v_found := array(select p from core.typed_position(case when v_is_link then core.linked_position(p_query) else p_query end) as p);
+    v_query := core.ascii_digits(p_query);
+    v_text := v_query;
+    v_found := array(select p from core.typed_position(case when v_is_link then core.linked_position(v_query) else v_query end) as p);
     if v_found = '{}' and not v_is_link then
         -- Take the postcode out first, or a part of it would be read as the house number.
-        if p_query ~ '[0-9]' then
-            select p.typed, p.rest into v_typed_postcode, v_text from core.typed_postcode(p_query) as p where p.is_certain;
-            v_text := coalesce(v_text, p_query);
+        if v_query ~ '[0-9]' then
+            select p.typed, p.rest into v_typed_postcode, v_text from core.typed_postcode(v_query) as p where p.is_certain;
+            v_text := coalesce(v_text, v_query);
         end if;
         v_found := array(
             select p
             from (
                 select * from core.typed_places(v_text, v_lon, v_lat) where v_typed_postcode is null or v_text !~ '^[0-9 ]*[a-z]?$'
                 union all
-                select * from core.postcode_places(p_query, v_lon, v_lat) where p_query ~ '[0-9]'
+                select * from core.postcode_places(v_query, v_lon, v_lat) where v_query ~ '[0-9]'
                 union all
                 select * from core.crossings(v_text, v_lon, v_lat)
             ) as f

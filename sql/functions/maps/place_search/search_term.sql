@@ -28,12 +28,12 @@ begin
     v_is_known := v_completions[1] is not distinct from v_word;
     v_exact := v_exact || v_synonyms.spellings;
     v_kinds := v_kinds || v_synonyms.kinds;
-    if v_word ~ '[aou]e' and length(v_word) > 4 then
+    if v_word like any('{%ae%,%oe%,%ue%}') and length(v_word) > 4 then
         -- Also try ae, oe and ue without the e, because people type "Nuernberger" for "Nürnberger".
         v_exact := v_exact || regexp_replace(v_word, '([aou])e', '\1', 'g');
     elsif v_word ~ '^[0-9]+$' and array_to_string(p_words, ' ') !~ '[0-9](st|nd|rd|th|er)\M' then
         v_exact := v_exact || core.ordinals(v_word);
-    elsif v_word ~ '^[0-9]+[a-z]{1,3}$' and not v_is_known then
+    elsif v_is_number and not v_is_known and v_word ~ '^[0-9]+[a-z]{1,3}$' then
         v_term.typo := core.any_word(core.ordinals(substring(v_word from '^[0-9]+')));
     end if;
     v_term.word := v_word;
@@ -45,7 +45,7 @@ begin
     v_term.indexed := core.tsquery_or(v_term.exact, v_term.prefix);
 
     -- Match the word as a prefix too, unless it may be a house number: 12 must not match 120.
-    if not v_is_number or cardinality(p_words) = 1 or v_word ~ '[a-z]' and v_is_last then
+    if not v_is_number or cardinality(p_words) = 1 or v_word !~ '^[0-9]+$' and v_is_last then
         v_term.prefix := core.tsquery_or(v_term.prefix, format('''%s'':*', v_word)::tsquery);
         -- If only a few indexed words begin with this prefix, search for those whole words instead. The GIN index can
         -- skip quickly through the entries of a whole word, but must read every entry that matches a prefix.
@@ -69,7 +69,7 @@ begin
         if not v_is_known or length(v_word) > 5 then
             -- Also use the synonyms of corrected or completed words, so that "stret" finds "st", and "farmacy" or
             -- "pharm" finds pharmacies.
-            select v_similar || array_agg(x.word) filter (where x.word !~ '^#'), v_kinds || array_agg(x.word) filter (where x.word ~ '^#'),
+            select v_similar || array_agg(x.word) filter (where x.word not like '#%'), v_kinds || array_agg(x.word) filter (where x.word like '#%'),
                 case when v_kinds = '{}' then 0.7 else 0.95 end
             into v_similar, v_kinds, v_term.kind_quality
             from core.search_synonyms as s
@@ -77,7 +77,7 @@ begin
             where s.word = any(v_similar || case when v_is_last and length(v_word) > 3 then v_completions end) and s.word <> v_word;
         end if;
         v_term.typo := core.any_word(v_similar);
-        if v_completions = '{}' and v_term.typo is null or v_word ~ '...(str|strasse|platz|weg|gasse|allee)$' then
+        if v_completions = '{}' and v_term.typo is null or substr(v_word, 4) like any('{%str,%strasse,%platz,%weg,%gasse,%allee}') then
             v_term.typo := core.tsquery_or(v_term.typo, core.split_word(v_word));
         end if;
         if v_term.typo is null and v_completions = '{}' and v_is_last and length(v_word) > 5 then

@@ -3,9 +3,10 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_lower constant text := lower(normalize(p_query, nfkc));
     -- Drop what people write before a postcode, and the dot in a Brazilian one.
     v_query constant text := regexp_replace(
-        regexp_replace(lower(normalize(p_query, nfkc)), '\m([0-9]{2})\.(?=[0-9]{3}-[0-9]{3})', '\1'),
+        case when v_lower like '%.___-%' then regexp_replace(v_lower, '\m([0-9]{2})\.(?=[0-9]{3}-[0-9]{3})', '\1') else v_lower end,
         '\m((cep|plz|cp|zip|pin|post|postal) ?(code)?[:\s]+|(d|de|f|ch|nl|fi)-)(?=[0-9]{4})', '');
     v_words constant text[] := (core.plain_words(v_query))[:12];
     v_pattern text;
@@ -24,7 +25,7 @@ begin
         for v_last in reverse cardinality(v_words)..1 loop
             for v_first in greatest(v_last - 1, 1)..v_last loop
                 code := array_to_string(v_words[v_first:v_last], '');
-                continue when code !~ '^[a-z0-9]{3,10}$' or code !~ '[0-9]';
+                continue when length(code) not between 3 and 10 or code !~ '[0-9]';
                 perform from core.postcodes as p where p.code = typed_postcode.code;
                 continue when not found;
                 typed := array_to_string(v_words[v_first:v_last], ' ');

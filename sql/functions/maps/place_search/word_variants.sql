@@ -5,7 +5,7 @@ as $$
 declare
     v_variants text[] := array[p_word];
 begin
-    if length(p_word) not between 3 and 40 or p_word ~ '^[0-9#]' then
+    if length(p_word) not between 3 and 40 or strpos('0123456789#', left(p_word, 1)) > 0 then
         return '{}';
     end if;
     for v_at in 1..length(p_word) loop

@@ -6,6 +6,7 @@ set work_mem = '32MB'
 as $$
 declare
     v_bounds constant geometry := (select core.expand_metres(c.walkable_bounds, 1000) from core.cities as c where c.city_id = p_city_id);
+    v_numbering constant text := (select core.house_numbering(c.country) from core.cities as c where c.city_id = p_city_id);
 begin
     perform 'PRAGMA:TABLE: map_objects (like core.map_object)';
     insert into core.other_street_names (city_id, name, other_name)
@@ -59,7 +60,7 @@ begin
         select distinct on (l.street collate "C", h.number, h.house_number, floor(st_x(l.geom) * 500), floor(st_y(l.geom) * 500))
             p_city_id, l.street, h.number, h.house_number, l.geom, core.plain_postcode(left(btrim(split_part(l.postcode, ';', 1)), 12))
         from located as l
-        cross join lateral core.house_numbers(l.house_number) as h
+        cross join lateral core.house_numbers(l.house_number, v_numbering) as h
         where l.street <> '' and l.geom && v_bounds
         order by l.street collate "C", h.number, h.house_number, floor(st_x(l.geom) * 500), floor(st_y(l.geom) * 500),
             l.kind is not null, l.postcode is null
