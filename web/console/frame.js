@@ -34,6 +34,7 @@ const PERSONAL_COPIES = [
   "deadline",
   "hasCode",
   "invited",
+  "keepAway",
   "places",
   "showRoute",
   "unreachable",

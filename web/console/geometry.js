@@ -12,6 +12,13 @@ const offset = (a, b) => [(b[0] - a[0]) * Math.cos((a[1] * Math.PI) / 180) * MET
 /** @param {Point} a @param {Point} b */
 export const metresBetween = (a, b) => Math.hypot(...offset([a.lon, a.lat], [b.lon, b.lat]));
 
+/** Return a closed line around a point. @param {Point} centre @param {number} metres @returns {Line} */
+export function circle({ lon, lat }, metres) {
+  const north = metres / METRES_PER_DEGREE;
+  const east = north / Math.cos((lat * Math.PI) / 180);
+  return Array.from({ length: 49 }, (_, i) => [lon + east * Math.cos((i * Math.PI) / 24), lat + north * Math.sin((i * Math.PI) / 24)]);
+}
+
 /** Return the direction from `a` to `b`, in degrees clockwise from north. @param {Point} a @param {Point} b */
 export function bearing(a, b) {
   const [east, north] = offset([a.lon, a.lat], [b.lon, b.lat]);

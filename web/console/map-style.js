@@ -178,6 +178,7 @@ function walkLayers(colours) {
   const part = (name) => ["==", ["get", "part"], name];
   const stroke = (colour, pixels) => ({ "line-color": colour, "line-width": byZoom(12, pixels * 0.7, 15, pixels, 18, pixels * 1.6) });
   return [
+    line("keep-away", "walks", part("keep-away"), { ...stroke(colours.name, 2), "line-dasharray": [2, 2] }),
     line("other-casing", "walks", part("other"), stroke(colours.otherCasing, 6.5)),
     line("other", "walks", part("other"), stroke(colours.other, 4.5)),
     line("chosen-casing", "walks", part("chosen"), stroke(colours.casing, 11)),

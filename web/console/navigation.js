@@ -12,6 +12,7 @@ import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
 import { bestFix, lastFix } from "./position.js";
 import { preference, setPreference } from "./preferences.js";
+import { chooseOptions } from "./route-options.js";
 import { scene } from "./scene.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
 import { continueHere, onTracking, tracking } from "./tracking.js";
@@ -19,9 +20,9 @@ import { findWalks, maneuvers, mapLines, steps } from "./walks.js";
 import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { invitedNames, walkTitle, watchState } from "./watch-state.js";
+import { PACES } from "./wishes.js";
 import { distance, language, minutes, t } from "./words.js";
 
-const WALKING_MPS = 1.33;
 const AT_DESTINATION_M = 30;
 /** @type {number[][]} */
 const NO_LINE = [];
@@ -84,7 +85,9 @@ function drawTurn(guide, walk) {
   byId("arrived").classList.toggle("first", isThere);
   say(
     byId("way-left"),
-    !guide || isOffRoute || isThere ? "" : `${minutes(guide.metresLeft / WALKING_MPS)} · ${distance(guide.metresLeft)}`,
+    !guide || isOffRoute || isThere
+      ? ""
+      : `${minutes(guide.metresLeft / (preference("pace") ?? PACES.usual))} · ${distance(guide.metresLeft)}`,
   );
   speak(isOffRoute && !wasOffRoute ? t("off_route") : (guide?.takeAnnouncement() ?? null));
   wasOffRoute = isOffRoute;
@@ -133,6 +136,7 @@ function draw() {
     isFollowing = true;
     byId("way-steps").replaceChildren(...steps(route));
     byId("way-directions").hidden = !route;
+    say(byId("way-notices"), route?.unmetWishes?.join(" ") ?? "");
     scene.draw(mapLines(line, route), null, walk.to);
   }
   const fix = walk.isElsewhere ? null : lastFix();
@@ -170,6 +174,14 @@ async function reroute() {
   const aversion = walk.route?.aversions.at(-1);
   await replaceRoute(features.find(({ properties }) => properties.aversions.includes(aversion)) ?? features.at(-1), to);
   proposeDestination(null);
+}
+
+/** Let her change the options, and replace a route that was found with the earlier ones. */
+async function changeOptions() {
+  if ((await chooseOptions(() => lastFix() ?? tracking.walk?.to)) && guide) {
+    expand(false);
+    await reroute();
+  }
 }
 
 const changeTime = () => askForTime({ title: t("timer_title"), label: t("done"), minutes: minutesLeft() || USUAL_MINUTES }, moveDeadline);
@@ -222,6 +234,7 @@ async function share() {
 export function beginNavigation() {
   const onPress = buttonsReportingTo(byId("way-trouble"));
   onPress("reroute", reroute);
+  onPress("way-route-options", changeOptions);
   onPress("share", share);
   onPress("longer", extendWalk);
   onPress("way-time", changeTime);

@@ -5,6 +5,7 @@ import { rpc } from "./call.js";
 import { byId, dialogById, make, say } from "./dom.js";
 import { drawEmergencyLinks } from "./emergency.js";
 import { bestFix } from "./position.js";
+import { wishes } from "./wishes.js";
 import { distance, minutes, reason, t } from "./words.js";
 
 /** @param {any} place An entry of help_nearby. */
@@ -38,9 +39,11 @@ export async function showHelpNearby() {
     return;
   }
   try {
-    const { places } = await rpc("help_nearby", { lon: here.lon, lat: here.lat }, { bearer: null });
+    const wished = wishes();
+    const { places } = await rpc("help_nearby", { lon: here.lon, lat: here.lat, ...wished }, { bearer: null });
     byId("nearby-list").replaceChildren(...places.map(entry));
-    say(state, places.length ? "" : t("nearby_none"));
+    const sentences = [!places.length && t("nearby_none"), (wished.step_free || wished.keep_away) && t("nearby_left_out")];
+    say(state, sentences.filter(Boolean).join(" "));
   } catch (error) {
     say(state, reason(error));
   }

@@ -12,6 +12,7 @@ import { MODES, mode, showMode, timeAndNote } from "./modes.js";
 import { PlaceField } from "./places.js";
 import { lastFix, whereAmI } from "./position.js";
 import { preference, recall, setPreference } from "./preferences.js";
+import { chooseOptions, drawOptionCount } from "./route-options.js";
 import { isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
 import { scene } from "./scene.js";
 import { askForScreen } from "./screen.js";
@@ -331,11 +332,7 @@ export async function beginPlan() {
   byId("clear").onclick = () => to.set(null);
   inputById("tell-arrival").checked = preference("tellArrival");
   byId("tell-arrival").onchange = () => setPreference("tellArrival", inputById("tell-arrival").checked);
-  inputById("avoid-steps").checked = preference("avoidSteps");
-  byId("avoid-steps").onchange = () => {
-    setPreference("avoidSteps", inputById("avoid-steps").checked);
-    replan();
-  };
+  onPress("plan-route-options", async () => (await chooseOptions(near)) && replan());
   onPress("start", start);
   for (const name of MODES) {
     byId(`mode-${name}`).onclick = () => chooseMode(name);
@@ -353,6 +350,7 @@ export async function beginPlan() {
   drawPlaces();
   onPerson(async (who) => {
     isSignedIn = who !== null;
+    drawOptionCount();
     drawPlaces();
     drawWatch();
     if (who) {

@@ -8,6 +8,8 @@
  * @property {number} countdown Seconds in which an SOS can be cancelled.
  * @property {"screen" | "tracker" | "time" | null} watchBy null until the walker has chosen.
  * @property {boolean} avoidSteps
+ * @property {boolean} stepFree
+ * @property {number | null} pace Metres per second; null means the usual pace.
  * @property {boolean} speech
  * @property {boolean} tellArrival
  * @property {boolean} showRoute Whether new share links show the route and the destination.
@@ -20,6 +22,8 @@ const DEFAULTS = {
   countdown: 5,
   watchBy: null,
   avoidSteps: false,
+  stepFree: false,
+  pace: null,
   speech: false,
   tellArrival: false,
   showRoute: false,

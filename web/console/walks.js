@@ -3,8 +3,9 @@
 
 import { rpc } from "./call.js";
 import { make } from "./dom.js";
-import { cut } from "./geometry.js";
+import { circle, cut } from "./geometry.js";
 import { preference } from "./preferences.js";
+import { avoidedPlaces, wishes } from "./wishes.js";
 import { distance, language, list, minutes, month, number, t, units } from "./words.js";
 
 const DAY_MS = 86400000;
@@ -20,10 +21,17 @@ export async function findWalks(from, to, { departure = null, signal } = {}) {
   const trip = { from_lon: from.lon, from_lat: from.lat, to_lon: to.lon, to_lat: to.lat, depart_at: departure };
   const guidance = { language, voice_units: units(), annotations: false };
   /** @param {string[]} [avoid] */
-  const search = (avoid) => rpc("safe_routes", { ...trip, guidance, avoid }, { bearer: null, signal });
-  if (!preference("avoidSteps")) {
-    return search();
+  const search = (avoid) => rpc("safe_routes", { ...trip, ...wishes(), guidance, avoid }, { bearer: null, signal });
+  const answer = await (preference("avoidSteps") && !preference("stepFree") ? avoidingSteps(search) : search());
+  // These sentences stay with the route, so that she also sees them on the way, and after rerouting.
+  for (const { properties } of answer.features) {
+    properties.unmetWishes = unmetWishes(properties, answer);
   }
+  return answer;
+}
+
+/** @param {(avoid?: string[]) => Promise<any>} search */
+async function avoidingSteps(search) {
   try {
     return await search([STEPS]);
   } catch (error) {
@@ -108,19 +116,33 @@ function gains(walk, shortest) {
 function distantEnds({ is_start_distant, is_end_distant, start_distance_m, end_distance_m, start_obstacle, end_obstacle }) {
   return [
     is_start_distant && t("begins_away", { distance: distance(start_distance_m) }),
-    Boolean(start_obstacle) && t("begins_behind"),
+    Boolean(start_obstacle) && start_obstacle !== "steps" && t("begins_behind"),
     is_end_distant && t("ends_away", { distance: distance(end_distance_m) }),
-    Boolean(end_obstacle) && t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
+    Boolean(end_obstacle) && end_obstacle !== "steps" && t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
   ].filter((sentence) => sentence !== false);
 }
 
-/** Return the sentences that a walker must see before she starts a route, the most serious first. @param {any} walk @param {any} answer @returns {string[]} */
-function warnings(walk, { needsSteps }) {
+/** Return a sentence for each way in which a route falls short of her options. @param {any} walk @param {any} answer @returns {string[]} */
+function unmetWishes(walk, { needsSteps = false, start_obstacle, end_obstacle }) {
+  const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
+  return [
+    has("inside_keep_away") && t("inside_keep_away", { distance: distance(Math.max(10, walk.keep_away_m)) }),
+    has("approaches_keep_away") && t("approaches_keep_away"),
+    (preference("avoidSteps") || preference("stepFree")) && (needsSteps || has("steps")) && t("has_steps"),
+    start_obstacle === "steps" && t("begins_steps"),
+    end_obstacle === "steps" && t("ends_steps"),
+    has("step_free_old_map") && t("step_free_old_map"),
+    has("step_free_unknown") && t("step_free_unknown", { distance: distance(Math.max(10, walk.step_free_unknown_m)) }),
+  ].filter((sentence) => sentence !== false);
+}
+
+/** Return the sentences that a walker must see before she starts a route, the most serious first. @param {any} walk @returns {string[]} */
+function warnings(walk) {
   const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
   const unknownMetres = walk.length_m * (1 - walk.covered_share);
   const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
   return [
-    preference("avoidSteps") && (needsSteps || has("steps")) && t("has_steps"),
+    ...walk.unmetWishes,
     has("forbidden_crossing") && t("has_forbidden"),
     has("fast_road") && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     has("more_crime") && t("more_crime"),
@@ -143,7 +165,7 @@ function warnings(walk, { needsSteps }) {
  */
 export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
-  const warned = [...warnings(walk, answer), ...distantEnds(answer)];
+  const warned = [...warnings(walk), ...distantEnds(answer)];
   const details = walk === shortest ? [] : gains(walk, shortest);
   // A walk with more crime shows at once everything that it avoids in return.
   const gain = details.splice(0, walk.exposure > shortest.exposure ? details.length : 1).join(" ");
@@ -198,7 +220,8 @@ export function steps(walk) {
 }
 
 /**
- * Return the GeoJSON features that draw the chosen route, its risky and isolated stretches, and the alternative routes.
+ * Return the GeoJSON features that draw the chosen route, its risky and isolated stretches, the alternative routes, and the
+ * places to keep away from.
  * @param {number[][]} line
  * @param {any} walk
  * @param {number[][][]} others
@@ -207,6 +230,7 @@ export function mapLines(line, walk, others = []) {
   const feature = (part, coordinates) => ({ type: "Feature", properties: { part }, geometry: { type: "LineString", coordinates } });
   const stretches = (part, all = []) => all.map(({ from_m, to_m }) => feature(part, cut(line, from_m, to_m)));
   return [
+    ...(walk ? avoidedPlaces() : []).map((place) => feature("keep-away", circle(place, place.radius_m))),
     ...others.map((other) => feature("other", other)),
     feature("chosen", line),
     ...stretches("risky", walk?.risky_stretches),

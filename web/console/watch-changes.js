@@ -7,6 +7,7 @@ import { deadline } from "./deadline.js";
 import { outbox } from "./outbox.js";
 import { personalLink } from "./own-account.js";
 import { changeWalk, changeWatch, refreshWatch, tracking } from "./tracking.js";
+import { wishes } from "./wishes.js";
 
 const MINUTE_MS = 60000;
 /** The arrival deadline is the expected duration times SPARE_FACTOR, plus SPARE_MINUTES, because people stop and wait at traffic lights. */
@@ -38,6 +39,7 @@ const lineString = (coordinates) => JSON.stringify({ type: "LineString", coordin
  */
 export const checksOf = ({ watchBy, line }) => ({
   route: line.length ? lineString(line) : null,
+  walking_speed_mps: wishes().walking_speed_mps,
   ...(watchBy === "time" ? { silence_after: null, deviation_m: null } : { still_after: "5 minutes" }),
 });
 

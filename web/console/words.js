@@ -58,6 +58,9 @@ export function reason(error) {
   if (error.code === "SR012" && error.argument === "depart_at") {
     return t("way_closed");
   }
+  if (error.code === "SR012" && has(`no_way_${error.argument}`)) {
+    return t(`no_way_${error.argument}`);
+  }
   if (has(`error_${error.code}`)) {
     return t(`error_${error.code}`);
   }
@@ -74,6 +77,12 @@ export function distance(metres) {
     return feet < 1000 ? `${number(feet)}\u00a0ft` : `${number(metres / METRES_PER_MILE, 1)}\u00a0mi`;
   }
   return metres < 950 ? `${number(Math.round(metres / 10) * 10)}\u00a0m` : `${number(metres / 1000, 1)}\u00a0km`;
+}
+
+/** @param {number} metresPerSecond */
+export function speed(metresPerSecond) {
+  const perHour = metresPerSecond * 3600;
+  return units() === "imperial" ? `${number(perHour / METRES_PER_MILE, 1)}\u00a0mph` : `${number(perHour / 1000, 1)}\u00a0km/h`;
 }
 
 /** @param {number} seconds */

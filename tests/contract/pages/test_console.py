@@ -148,8 +148,10 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     await page.get_by_role("slider", name="When").press("PageUp")
     await expect(page.get_by_role("button", name="Back to now")).to_be_visible()
     # The town has no steps, which must not make the search fail.
+    await page.get_by_role("button", name="Options").press("Enter")
+    await page.get_by_label("Avoid steps").press("Space")
     async with page.expect_request(lambda sent: "the steps" in (sent.post_data or "")):
-        await page.get_by_label("Avoid steps").press("Space")
+        await page.get_by_role("button", name="Done").press("Enter")
     await expect(page.get_by_role("button", name="Start", exact=True)).to_be_enabled()
     await double_tap(page.locator("#to-now"), until="body:has(#to-now[hidden])")
 

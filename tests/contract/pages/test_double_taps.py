@@ -39,7 +39,7 @@ from tests.support.waiting import eventually
 
 OFFERED = """() => [...document.querySelectorAll("main button, dialog button")]
   .filter((button) => button.checkVisibility({visibilityProperty: true}) && !button.disabled)
-  .map((button) => button.ariaLabel ?? button.textContent)"""
+  .map((button) => button.ariaLabel ?? button.textContent.trim())"""
 STEPPERS = ("Earlier", "Later")
 
 
@@ -81,11 +81,12 @@ async def test_planning_and_walking(town: Town, phone: Phone, hand: ShakyHand) -
     settle_in(town, phone.walker)
     await phone.move(*START)
     await phone.sign_in()
-    await hand.tap("Ride", TIMER, *STEPPERS, "Walk", "Home", until="#found")
+    await hand.tap("Ride", TIMER, *STEPPERS, "Walk", "Options", "Done", "Home", until="#found")
     await hand.tap("More", "Change", "Not now", "Use my location", until="#start:enabled")
     await hand.tap("Clear the destination", "Home", "Start", "Not now", "Start", until=DIALOG)
     await hand.tap("Start", "+10 min", "Change", "Done", "Share", until="#link")
     await hand.tap("Speak the directions", "Help nearby", "Close", "More", until="#stop")
+    await hand.tap("Options", "Done", until=NO_DIALOG)
     await hand.tap("Note for an alarm", "Done", "By arrival time", "Not now", until="#stop")
     await hand.tap("I’m on a bus or in a taxi", "Done", "More", "I’m walking again", until="#turn")
     await hand.tap("Sign out", "Keep walking", "I’ve arrived", "Keep walking", until="#turn")

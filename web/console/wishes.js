@@ -1,0 +1,22 @@
+// @ts-check
+// The walker's pace, her need for step-free ways, and the places that she keeps away from. Only this browser stores them.
+
+import { preference, recallList } from "./preferences.js";
+
+/** @typedef {{name: string, lon: number, lat: number, radius_m: number}} AvoidedPlace */
+
+/** The paces on offer, in metres per second. */
+export const PACES = { very_slow: 0.6, slow: 1, usual: 1.33, fast: 1.6 };
+
+/** @returns {AvoidedPlace[]} */
+export const avoidedPlaces = () => recallList("keepAway") ?? [];
+
+/** Return the arguments that every search for a walk needs. A default is undefined, and so is not sent. */
+export function wishes() {
+  const circles = avoidedPlaces().map(({ lon, lat, radius_m }) => ({ lon, lat, radius_m }));
+  return {
+    walking_speed_mps: preference("pace") ?? undefined,
+    step_free: preference("stepFree") || undefined,
+    keep_away: circles.length ? circles : undefined,
+  };
+}
