@@ -27,6 +27,8 @@ class Key:
     week_hour: int
     is_dark: bool
     aversion: float
+    lamps_off: Sequence[str] = ()
+    """As in core.trip."""
     closures: str = ""
     """A digest of the closed ways and gates, or "" if all are open."""
     month: int = field(default=0, compare=False)
@@ -34,10 +36,23 @@ class Key:
     """With `month`, one of the times at which exactly these ways and gates are closed."""
     is_step_free: bool = False
 
+    def __post_init__(self) -> None:
+        """Make the key hashable, even if it was read from JSON."""
+        object.__setattr__(self, "lamps_off", tuple(self.lamps_off))
+
     @classmethod
-    def of(cls, city_id: int, week_hour: int, is_dark: bool, aversion: float) -> "Key":
+    def of(
+        cls,
+        city_id: int,
+        week_hour: int,
+        is_dark: bool,
+        aversion: float,
+        lamps_off: Sequence[str] = (),
+    ) -> "Key":
         """Return the key without closures. At aversion 0, all hours share one key."""
-        return cls(city_id, week_hour, is_dark, aversion) if aversion else cls(city_id, 0, False, 0)
+        if not aversion:
+            return cls(city_id, 0, False, 0)
+        return cls(city_id, week_hour, is_dark, aversion, lamps_off)
 
 
 @dataclass(frozen=True)
@@ -109,7 +124,9 @@ class CostSets:
         network, size = self._networks[key.city_id], self._size_of(key.city_id)
         while self.size + size > self.limit:
             del self.ready[next(each for each in self.ready if each not in self._pinned)]
-        exact = network.costs(key.week_hour, key.aversion, is_dark=key.is_dark)
+        exact = network.costs(
+            key.week_hour, key.aversion, is_dark=key.is_dark, lamps_off=key.lamps_off
+        )
         closed = network.closures.during(key.month, key.minutes)
         # The key may come from a search in the previous map, in which other ways were closed.
         key = replace(key, closures=closed.digest)

@@ -75,6 +75,7 @@ class _Trip:
     """The ways and gates that are closed at any time during the walk."""
     is_step_free: bool
     restrictions: Restrictions
+    lamps_off: Sequence[str]
 
     @property
     def is_free(self) -> bool:
@@ -200,7 +201,7 @@ class Engine:
         return [piece for piece in found if piece[1] != piece[2]] or found[:1]
 
     def _part(self, trip: _Trip, aversion: float, start: Point, end: Point) -> list[Piece] | None:
-        key = Key.of(trip.network.city_id, trip.week_hour, trip.is_dark, aversion)
+        key = Key.of(trip.network.city_id, trip.week_hour, trip.is_dark, aversion, trip.lamps_off)
         walk = self._search(trip, key, start, end)
         if walk is None or trip.is_free:
             return walk
@@ -261,7 +262,9 @@ def _search_area(
         links = area.links if area else links_around(network, start[0], end[0], request.attempt)
         request.budget.spend(len(links))
         area = request.area = area or Area(network, links)
-        exact = network.costs(key.week_hour, key.aversion, links, is_dark=key.is_dark)
+        exact = network.costs(
+            key.week_hour, key.aversion, links, is_dark=key.is_dark, lamps_off=key.lamps_off
+        )
         costs = network.rounded(exact, closed, links, is_step_free=key.is_step_free)
         restrictions.add_to(costs, links, units)
         try:
@@ -292,7 +295,8 @@ def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip |
     stops = list(zip([links[edge] for edge in asked["edge_ids"]], asked["fractions"], strict=True))
     when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]
     is_step_free = bool(asked.get("is_step_free"))
-    return _Trip(request, network, *when, stops, closed, is_step_free, restrictions)
+    lamps_off = asked.get("lamps_off") or ()
+    return _Trip(request, network, *when, stops, closed, is_step_free, restrictions, lamps_off)
 
 
 def _thresholds(network: Network, walk: list[Piece]) -> int:

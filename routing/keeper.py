@@ -28,6 +28,8 @@ from routing.engine import Engine
 
 _POLL_INTERVAL = 1.0
 """Seconds between queries that ask the standby database whether a street network has changed."""
+_LONGEST_REPORT = 65_536
+"""In bytes. The report of a miss grows with the number of different hours of lamps."""
 
 logger = logging.getLogger("saferoute.routing")
 
@@ -173,14 +175,15 @@ class Keeper:
             if self._server in readable:
                 return False
             if readable:
-                key, links = orjson.loads(self._misses.recv(4096))
+                key, links = orjson.loads(self._misses.recv(_LONGEST_REPORT))
                 self._change_costs(Key(**key), partial(self._engine.costs.count_miss, links=links))
         return True
 
     def _report_miss(self, key: Key, links: int) -> None:
         """Report a miss from a searcher to the keeper. If the keeper is busy, drop the report."""
-        with suppress(OSError):
-            self._reports.send(orjson.dumps([key, links]), socket.MSG_DONTWAIT)
+        if len(report := orjson.dumps([key, links])) <= _LONGEST_REPORT:
+            with suppress(OSError):
+                self._reports.send(report, socket.MSG_DONTWAIT)
 
     def _publish(self) -> None:
         """Fork a searcher for each lane, and wait until the server uses them."""

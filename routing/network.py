@@ -91,6 +91,12 @@ class Network:
     crossing_penalty: Floats
     night_penalty: Floats
     """All that is added to the risk only after dark."""
+    lamp_hours: Sequence[str]
+    """The distinct hours of the city's lamps. The first is "", for the links without any."""
+    lamps: NDArray[np.uint16]
+    """The index of the link's hours in `lamp_hours`."""
+    unlit_penalty: Floats
+    """What is added to `night_penalty` while the link's lamps are off."""
     is_threshold: NDArray[np.bool_]
     """Whether the link leads onto private ground."""
     is_step_barrier: NDArray[np.bool_]
@@ -151,10 +157,14 @@ class Network:
         links: Numbers | slice = _ALL,
         *,
         is_dark: bool = False,
+        lamps_off: Sequence[str] = (),
     ) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
         crossing = self.crossing_penalty[links]
         night = self.night_penalty[links] if is_dark else 0
+        if lamps_off:
+            is_off = np.isin(self.lamp_hours, lamps_off)[self.lamps[links]]
+            night = night + is_off * self.unlit_penalty[links]
         risk = self.risk(week_hour, links) * (1 + 8 * crossing + night) + crossing
         risk += self.base_penalty[links] + night
         units = units_per_metre(aversion, is_dark=is_dark)

@@ -47,7 +47,15 @@ def expected_costs(connection: psycopg.Connection) -> tuple[list[Key], list[Key]
     """Return the cost sets that most walks need now, and those that they need within an hour."""
     current: list[Key] = []
     coming: list[Key] = []
-    for *key, is_current in connection.execute("select * from routing.expected_costs()"):
+    query = """
+        select c.city_id, c.week_hour, c.is_dark, c.aversion, coalesce(l.lamps_off, '{}'),
+            c.is_current
+        from routing.expected_costs() with ordinality as c
+        left join routing.expected_lamps() as l
+            on l.city_id = c.city_id and l.week_hour = c.week_hour and c.is_dark
+        order by c.ordinality, l.lamps_off
+    """
+    for *key, is_current in connection.execute(query):
         (current if is_current else coming).append(Key.of(*key))
     return current, coming
 
@@ -72,6 +80,7 @@ def read(
         [[thresholds]] = connection.execute("select routing.thresholds(%s)", [city_id]).fetchall()
         [[barriers]] = connection.execute("select routing.step_barriers(%s)", [city_id])
         [[is_proven]] = connection.execute("select routing.is_risk_proven(%s)", [city_id])
+        timed = connection.execute("select * from routing.timed_lamps(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
         return None
@@ -81,6 +90,10 @@ def read(
     source, target = np.split(ends, 2)
     stored = order[0] if order else None
     is_known = ~np.isnan(links["all_density"])
+    lamps, unlit_penalty = np.zeros(len(source), np.uint16), np.zeros(len(source))
+    for number, (_, edge_ids, penalties) in enumerate(timed, start=1):
+        found = _indexes(links["edge_id"], edge_ids)
+        lamps[found], unlit_penalty[found] = number, penalties
     return Network(
         city_id=city_id,
         version=version,
@@ -99,6 +112,9 @@ def read(
         base_penalty=links["base_penalty"],
         crossing_penalty=links["crossing_penalty"],
         night_penalty=links["night_penalty"] + links["quiet_penalty"],
+        lamp_hours=["", *(row[0] for row in timed)],
+        lamps=lamps,
+        unlit_penalty=unlit_penalty,
         is_threshold=np.isin(links["edge_id"], thresholds),
         is_step_barrier=np.isin(links["edge_id"], barriers),
         hours={

@@ -66,6 +66,7 @@ class Rules:
     no_sidewalk: Values
     separate_sidewalk: TagSet
     unlit: Values
+    lit_part_night: Values
     wall: Values
     gate: Values
     emergency_exit: TagSet
@@ -113,6 +114,8 @@ class Rules:
     wide_road_lanes: float
     wide_road_kmh: float
     largest_estate_m: float
+    lamps_off_hour: float
+    lamps_on_hour: float
     indoor_opening_hour: float
     indoor_closing_hour: float
 

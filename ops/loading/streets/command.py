@@ -27,7 +27,7 @@ from ops.loading.importing import importing
 from ops.loading.osm_files import MOST_DEGREES, map_size, too_wide
 from ops.loading.places import loading as places
 from ops.loading.schedule import Clock
-from ops.loading.streets import replacing, tables
+from ops.loading.streets import lamps, replacing, tables
 from ops.loading.streets.closures import closures
 from ops.loading.streets.defaults import walking_defaults
 from ops.loading.streets.network import Streets, cut, read
@@ -256,6 +256,7 @@ def load(
         with node_order.computing(*graph) as order:
             del graph
             tables.store(connection, city_id, loaded.edges, order, bars)
+        lamps.store(connection, city_id, rules, clock)
         places.replace(connection, city_id, None if streets_only else path, rules, clock, bars)
         stored = places.summary(connection, city_id)
         # The risk comes last, because the session keeps its memory, which would add to that of

@@ -32,6 +32,7 @@ class Way(NamedTuple):
     step_barrier: str | None = None
     is_step_free_known: bool = False
     conveyance: str | None = None
+    lamp_hours: str | None = None
 
 
 class Entry(NamedTuple):

@@ -9,7 +9,7 @@ from typing import Any
 
 import osmium
 
-from ops.loading.streets import barriers, grounds, hazards, obstacles, surroundings, walkable
+from ops.loading.streets import barriers, grounds, hazards, lamps, obstacles, surroundings, walkable
 from ops.loading.streets.features import Area, Lines, Way
 from ops.loading.streets.ways import way_builder
 from ops.loading.tag_rules import Rules, Tags
@@ -206,7 +206,11 @@ class MapReader:
 
     def _add_line(self, kind: str, way: Any) -> None:
         row = surroundings.Surrounding(
-            kind, None, walkable.name(way.tags), walkable.is_lit(way.tags, self._rules)
+            kind,
+            None,
+            walkable.name(way.tags),
+            walkable.is_lit(way.tags, self._rules),
+            lamps.hours(way.tags, self._rules),
         )
         self.other_lines.append((self.lines.add(way.nodes, None), row))
 

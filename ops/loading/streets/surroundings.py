@@ -35,6 +35,7 @@ class Surrounding(NamedTuple):
     wkb: bytes | None
     name: str | None = None
     is_lit: bool | None = None
+    lamp_hours: str | None = None
 
 
 class Land:
@@ -122,17 +123,17 @@ def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surround
     """
     with connection.cursor() as cursor:
         with cursor.copy("copy traffic_objects from stdin") as copy:
-            for kind, wkb, name, _ in found:
+            for kind, wkb, name, *_ in found:
                 if wkb and kind in _TRAFFIC:
                     copy.write_row((kind, name, f"SRID=4326;{wkb.hex()}"))
         with cursor.copy("copy new_surroundings from stdin") as copy:
-            for kind, wkb, name, is_lit in found:
+            for kind, wkb, name, is_lit, lamp_hours in found:
                 if wkb and kind not in _TRAFFIC:
-                    copy.write_row((kind, name, is_lit, f"SRID=4326;{wkb.hex()}"))
+                    copy.write_row((kind, name, is_lit, lamp_hours, f"SRID=4326;{wkb.hex()}"))
     connection.execute(
         """
-        insert into core.road_surroundings (city_id, kind, name, is_lit, geom)
-        select %s, whole.kind, whole.name, whole.is_lit, part.geom
+        insert into core.road_surroundings (city_id, kind, name, is_lit, lamp_hours, geom)
+        select %s, whole.kind, whole.name, whole.is_lit, whole.lamp_hours, part.geom
         from new_surroundings as whole
         cross join lateral (
             select whole.geom where st_dimension(whole.geom) < 2

@@ -117,7 +117,8 @@ def _copy_edges(
         copy new_edges (edge_id, city_id, osm_way_id, source, target, highway, name, is_lit,
             walkable_direction, length_m, is_connected, component, geom, level, has_sidewalk,
             is_sidewalk, speed_kmh, privacy, estate, is_threshold, is_for_customers, step_barrier,
-            is_step_free_known, has_separate_sidewalk, conveyance, lift_ends, floor) from stdin
+            is_step_free_known, has_separate_sidewalk, conveyance, lift_ends, floor,
+            lamp_hours) from stdin
     """
     loading = bars.add_task("Loading edges", total=len(streets.first))
     with connection.cursor() as cursor, cursor.copy(statement) as copy:
@@ -166,7 +167,7 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
             *(estate or None, is_threshold, is_for_customers),
             steps.BARRIERS[barrier] or way.step_barrier,
             way.is_step_free_known and not barrier,
-            *(way.has_separate_sidewalk, way.conveyance, lifts, way.floor),
+            *(way.has_separate_sidewalk, way.conveyance, lifts, way.floor, way.lamp_hours),
         )
 
 

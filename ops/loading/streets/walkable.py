@@ -104,7 +104,9 @@ def direction(tags: Tags, rules: Rules) -> int:
 
 
 def is_lit(tags: Tags, rules: Rules) -> bool | None:
-    """Return whether the way is lit, or None if the map does not say."""
+    """Return whether the way is lit at any hour, or None if the map does not say."""
+    if tags.get("lit:conditional"):
+        return True
     lit = tags.get("lit")
     return None if lit is None else lit not in rules.unlit
 

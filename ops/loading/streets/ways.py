@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import lru_cache
 from sys import intern
 
-from ops.loading.streets import hazards, steps, walkable
+from ops.loading.streets import hazards, lamps, steps, walkable
 from ops.loading.streets.features import Way
 from ops.loading.tag_rules import Rules, Tags
 
@@ -46,6 +46,7 @@ def _unnamed(tags: Tags, rules: Rules, is_area: bool) -> Way | None:
         highway=intern(highway),
         name=None,
         is_lit=walkable.is_lit(tags, rules),
+        lamp_hours=lamps.hours(tags, rules),
         direction=walkable.direction(tags, rules),
         hours=walkable.hours(tags, rules) if has_works or not is_private else None,
         season=walkable.season(tags, rules),

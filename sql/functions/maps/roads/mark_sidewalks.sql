@@ -15,7 +15,7 @@ declare
     v_scale constant point := core.metres_per_degree(p_city_id);
 begin
     perform 'PRAGMA:TABLE: edge_batch (like core.road_edges)';
-    perform 'PRAGMA:TABLE: public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry)';
+    perform 'PRAGMA:TABLE: public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry, lamp_hours text)';
     with paths as materialized (
         select
             e.edge_id, e.geom, e.level, e.is_sidewalk, st_startpoint(m.line) as head, st_endpoint(m.line) as tail,
@@ -29,12 +29,12 @@ begin
     ),
 
     matches as materialized (
-        select p.edge_id, m.name, m.is_lit
+        select p.edge_id, m.name, m.is_lit, m.lamp_hours
         from paths as p
         cross join lateral (
-            select s.name, s.is_lit
+            select s.name, s.is_lit, s.lamp_hours
             from (
-                select n.name, bool_or(n.is_lit) as is_lit, st_collect(n.line) as line
+                select n.name, bool_or(n.is_lit) as is_lit, min(n.lamp_hours) as lamp_hours, st_collect(n.line) as line
                 from public_streets as n
                 where n.geom && st_expand(p.geom, p.reach_m / v_scale[0], p.reach_m / v_scale[1]) and (n.level = p.level or p.is_sidewalk)
                 group by n.name
@@ -58,11 +58,12 @@ begin
     )
 
     update edge_batch as e
-    set is_sidewalk = true, sidewalk_of = m.name, is_lit = coalesce(e.is_lit, m.is_lit)
+    set is_sidewalk = true, sidewalk_of = m.name, is_lit = coalesce(e.is_lit, m.is_lit),
+        lamp_hours = case when e.is_lit is null then m.lamp_hours else e.lamp_hours end
     from matches as m
     where e.edge_id = m.edge_id;
 end
 $$;
 
 comment on function core.mark_sidewalks(integer) is
-'Find the paths in edge_batch (see core.stage_map) that run along a street, and mark them as its sidewalks. Each gets the street''s name in sidewalk_of. It also gets the street''s is_lit, unless the path has a lighting tag of its own.';
+'Find the paths in edge_batch (see core.stage_map) that run along a street, and mark them as its sidewalks. Each gets the street''s name in sidewalk_of. It also gets the street''s is_lit and lamp_hours, unless the path has a lighting tag of its own.';

@@ -8,10 +8,11 @@ begin
         pg_temp.public_streets, pg_temp.open_land, pg_temp.peopled_cells;
     -- The import fills these three.
     create temporary table new_edges (like core.road_edges including defaults) on commit drop;
-    create temporary table new_surroundings (kind text, name text, is_lit boolean, geom geometry) on commit drop;
+    create temporary table new_surroundings (kind text, name text, is_lit boolean, lamp_hours text, geom geometry) on commit drop;
     create temporary table traffic_objects (kind text, name text, geom geometry) on commit drop;
     -- core.survey_map fills these three. "line" is "geom" scaled to metres.
-    create temporary table public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry) on commit drop;
+    create temporary table public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry, lamp_hours text)
+    on commit drop;
     create temporary table open_land (kind text, geom geometry) on commit drop;
     create temporary table peopled_cells (layer text, y integer, xs int4multirange) on commit drop;
     -- These are the edges that are being rated.

@@ -31,17 +31,19 @@ begin
         from edge_batch as b order by b.edge_id
         returning
             e.edge_id, e.source, e.target, e.walkable_direction, e.length_m, e.component, st_transform(e.geom, v_srid) as line,
-            e.estate, e.is_threshold,
+            e.estate, e.is_threshold, e.lamp_hours,
+            case when e.lamp_hours is null then 0 else core.unlit_penalty(e) end as unlit_penalty,
             core.night_penalty(e), core.fast_road_penalty(e), core.base_penalty(e), core.quiet_penalty(e), core.crossing_penalty(e)
     )
 
     insert into core.road_links (
         edge_id, city_id, source, target, walkable_direction, length_m, bounds, source_at, target_at, component,
-        night_penalty, is_fast, base_penalty, quiet_penalty, crossing_penalty, estate, is_threshold)
+        night_penalty, is_fast, base_penalty, quiet_penalty, crossing_penalty, estate, is_threshold, lamp_hours, unlit_penalty)
     select
         s.edge_id, p_city_id, s.source, s.target, s.walkable_direction, s.length_m,
         box(s.line), st_startpoint(s.line)::point, st_endpoint(s.line)::point, s.component,
-        s.night_penalty, s.fast_road_penalty > 0, s.base_penalty, s.quiet_penalty, s.crossing_penalty, s.estate, s.is_threshold
+        s.night_penalty, s.fast_road_penalty > 0, s.base_penalty, s.quiet_penalty, s.crossing_penalty, s.estate, s.is_threshold,
+        s.lamp_hours, s.unlit_penalty
     from stored as s;
 end
 $$;

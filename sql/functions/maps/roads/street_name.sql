@@ -5,6 +5,7 @@ select coalesce(p_name, case p_highway
     when 'footway' then 'the footpath'
     when 'path' then 'the path'
     when 'steps' then 'the steps'
+    when 'elevator' then 'the lift'
     when 'track' then 'the track'
     when 'cycleway' then 'the cycle path'
     when 'pedestrian' then 'the pedestrian street'

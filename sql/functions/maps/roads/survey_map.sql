@@ -11,19 +11,20 @@ declare
     v_scale constant point := core.metres_per_degree(p_city_id);
 begin
     perform 'PRAGMA:TABLE: new_edges (like core.road_edges)';
-    perform 'PRAGMA:TABLE: public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry)';
+    perform 'PRAGMA:TABLE: public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry, lamp_hours text)';
     perform 'PRAGMA:TABLE: open_land (kind text, geom geometry)';
     perform 'PRAGMA:TABLE: peopled_cells (layer text, y integer, xs int4multirange)';
     create unique index on new_edges (edge_id);
     analyze new_edges;
+    perform core.mark_carriageways(p_city_id);
 
-    insert into public_streets (name, is_lit, level, geom, line)
+    insert into public_streets (name, is_lit, lamp_hours, level, geom, line)
     select s.*, st_scale(s.geom, v_scale[0], v_scale[1])
     from (
-        select e.name, e.is_lit, e.level, e.geom from new_edges as e
+        select e.name, e.is_lit, e.lamp_hours, e.level, e.geom from new_edges as e
         where e.level >= 0 and core.way_class(e.highway) in ('residential', 'street')
         union all
-        select r.name, r.is_lit, 0, r.geom from core.road_surroundings as r where r.city_id = p_city_id and r.kind = 'road'
+        select r.name, r.is_lit, r.lamp_hours, 0, r.geom from core.road_surroundings as r where r.city_id = p_city_id and r.kind = 'road'
     ) as s;
     -- Small index pages are faster to search, because GiST tests every entry of a page. Only a buffered build obeys the
     -- fill factor.

@@ -10,3 +10,4 @@ $$;
 
 comment on function core.way_class(text) is
 'Classify an OSM highway tag as residential, street (any other public street), service or path. The function sets no search_path, so that PostgreSQL can inline it.';
+grant execute on function core.way_class(text) to saferoute_api;

@@ -9,8 +9,7 @@ begin
     -- Use full hours only, because the risk changes only on the hour.
     for v_n in 1..p_hours loop
         v_trip.depart_at := date_trunc('hour', p_trip.depart_at) + make_interval(hours => v_n);
-        v_trip.is_dark := core.is_dark_trip(p_stops, v_trip.depart_at, p_trip.speed_mps);
-        v_trips := v_trips || v_trip;
+        v_trips := v_trips || core.with_darkness(v_trip, p_stops);
     end loop;
     return v_trips;
 end

@@ -21,7 +21,7 @@ begin
                 k.step_free_unknown_m, k.keep_away_m, k.warning,
                 extract(hour from p_trips[n].depart_at at time zone v_city.time_zone) as hour
             from generate_subscripts(p_trips, 1) as n
-            cross join lateral core.walk_exposure(p_walks[n], p_trips[n].depart_at) as r
+            cross join lateral core.walk_exposure(p_walks[n], p_trips[n]) as r
             cross join lateral core.needs_report(v_trip, p_walks[n]) as k
             where p_walks[n].edge_ids is not null
         ),

@@ -64,7 +64,7 @@ begin
             end if;
             v_isolated_m := v_isolated_m + v_segment.length_m * v_segment.isolation;
             v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_segment.length_m * v_segment.is_fast::integer, v_fast_m);
-            if v_segment.crossing <> 'marked' then
+            if v_segment.crossing in ('unmarked', 'forbidden') then
                 v_unmarked := v_unmarked + 1;
             end if;
             continue when v_segment.side_bearings is null and v_own > v_this.segment;

@@ -20,7 +20,10 @@ begin
         select array_to_json(array_agg(t))
         from (
             select
-                core.step_instruction(s.heading, s.bend, s.street)
+                case
+                    when s.passage is null then core.step_instruction(s.heading, s.bend, s.street)
+                    else core.with_passage(core.step_instruction(s.heading, s.bend, s.street), s.street, s.passage)
+                end
                 || case s.privacy when 'way' then ' (private)' when 'gate' then ', through a private gate' else '' end as instruction,
                 s.street,
                 coalesce(s.privacy in ('way', 'gate'), false) as is_private,

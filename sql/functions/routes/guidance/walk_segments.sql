@@ -28,6 +28,8 @@ declare
     v_length_m float8;
     v_walked_m float8 := 0;
     v_crossing core.road_crossing;
+    v_crossings core.road_crossing[] := coalesce(p_crossings, '{}');
+    v_kinds text[];
     v_at integer;
 begin
     segments := '{}';
@@ -53,6 +55,7 @@ begin
             end if;
         end loop;
         v_previous_edge_id := v_piece.edge_id;
+        v_kinds := v_kinds || v_piece.kind;
 
         v_corners[1] := st_startpoint(v_piece.geom);
         v_flat_sum_m := 0;
@@ -72,7 +75,8 @@ begin
                 v_bearing := core.bearing(v_from, v_to);
                 segments := segments || (
                     v_from, v_to, v_walked_m, v_length_m, v_piece.name, v_piece.kind, v_piece.risk, v_piece.isolation,
-                    v_sides, v_fork_bearings, null, null, v_piece.is_fast, v_fork_edge_ids, v_bearing, v_piece.privacy
+                    v_sides, v_fork_bearings, null, null, v_piece.is_fast, v_fork_edge_ids, v_bearing, v_piece.privacy,
+                    case when v_n = 2 or v_piece.passage not like 'lift%' then v_piece.passage end
                 )::core.walk_segment;
                 points := points || v_from;
                 metres := metres || v_walked_m;
@@ -89,7 +93,13 @@ begin
     points := points || v_to;
     metres := metres || v_walked_m;
 
-    foreach v_crossing in array coalesce(p_crossings, '{}') loop
+    if p_crossings is not null and v_kinds && '{trunk,primary,secondary}' then
+        v_crossings := core.with_road_crossings(v_crossings, p_pieces);
+    end if;
+    if 'sidewalk' = any(v_kinds) then
+        v_crossings := core.with_sidewalk_crossings(v_crossings, p_pieces);
+    end if;
+    foreach v_crossing in array v_crossings loop
         -- Allow for rounding errors: a crossing lies at the start of a segment.
         v_at := width_bucket(v_crossing.at_m + 0.2, metres);
         continue when v_at > cardinality(segments);

@@ -19,7 +19,8 @@ declare
     v_noted integer[];
 begin
     for v_n in 1..cardinality(p_segments) loop
-        if coalesce(p_segments[v_n].crossing, p_segments[v_n].privacy) is not null or p_segments[v_n].kind in ('steps', 'tunnel') then
+        if coalesce(p_segments[v_n].crossing, p_segments[v_n].privacy, p_segments[v_n].passage) is not null
+            or p_segments[v_n].kind in ('steps', 'tunnel') then
             v_noted := v_noted || v_n;
         end if;
     end loop;
@@ -29,10 +30,14 @@ begin
     for v_note in
         select k.segment, k.kind, jsonb_build_array(jsonb_build_object('phrase', 'take ' || k.kind)) as note
         from (
-            select n as segment, p_segments[n].kind,
-                p_metres[n] - lag(p_metres[n + 1]) over (partition by p_segments[n].kind order by n) as gap_m
+            select n as segment, w.kind,
+                p_metres[n] - lag(p_metres[case when w.kind like 'lift%' then n else n + 1 end])
+                over (partition by w.kind order by n) as gap_m
             from unnest(v_noted) as n
-            where p_segments[n].kind in ('steps', 'tunnel') and p_segments[n].length_m > 0
+            cross join lateral unnest(array[
+                p_segments[n].passage, case when p_segments[n].kind in ('steps', 'tunnel') then p_segments[n].kind end
+            ]) as w (kind)
+            where w.kind is not null and p_segments[n].length_m > 0
         ) as k
         where k.gap_m is null or k.gap_m > v_landing_m
         union all
@@ -56,7 +61,9 @@ begin
         continue when v_last.type <> 'notification' and v_last.kind = v_note.kind
                 and p_metres[v_note.segment] - p_metres[v_last.segment] <= v_near_m
             or v_next.type <> 'arrive' and v_next.kind = v_note.kind and p_metres[v_next.segment] - p_metres[v_note.segment] <= v_near_m;
-        if v_note.kind is null and v_note.segment = v_last.segment and v_last.type not in ('depart', 'notification') then
+        -- She crosses the road, or rides the lift, before she turns.
+        if (v_note.kind is null or v_note.kind like 'lift%') and v_note.segment = v_last.segment
+            and v_last.type not in ('depart', 'notification') then
             v_last.notes_before := coalesce(v_last.notes_before, '[]') || v_note.note;
             v_found[v_at] := v_last;
         elsif p_metres[v_note.segment] - p_metres[v_last.segment] <= v_near_m then
@@ -78,5 +85,5 @@ end
 $$;
 
 comment on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) is
-'Adds every crossing of a main road, flight of steps, underpass, private way and private gate to the maneuvers of a leg. Each becomes a note of a nearby maneuver, or else a maneuver of the type notification. p_points are the points of the leg''s line, and p_metres are their distances along it.';
+'Adds every crossing, flight of steps, lift or other core.passage, underpass, private way and private gate to the maneuvers of a leg. Each becomes a note of a nearby maneuver, or else a maneuver of the type notification. p_points are the points of the leg''s line, and p_metres are their distances along it.';
 grant execute on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) to saferoute_api;

@@ -6,6 +6,7 @@ declare
     -- A metre of fast road counts with the highest penalty that such a road can have.
     v_avoided_m constant float8 := p_shortest.isolated_m - p_route.isolated_m
         + 4 * coalesce(p_shortest.fast_m - p_route.fast_m, 0)
+        + 0.1 * coalesce(p_shortest.carriageway_m - p_route.carriageway_m, 0)
         + core.crossing_danger(p_shortest) - core.crossing_danger(p_route);
 begin
     if core.has_more_exposure(p_route, p_shortest) then

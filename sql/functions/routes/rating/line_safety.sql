@@ -24,7 +24,7 @@ begin
             (
                 select l.reason from unnest(r.isolated_legs) as l group by l.reason order by sum(l.isolated_m) desc, l.reason limit 1
             ) as isolation_reason
-        from core.risk_along(p_city, p_line, p_at) as r
+        from core.risk_along(p_city, p_line, p_at, p_speed_mps) as r
     )
 
     select

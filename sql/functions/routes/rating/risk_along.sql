@@ -1,9 +1,11 @@
-create or replace function core.risk_along(p_city core.cities, p_line geometry, p_at timestamptz)
+create or replace function core.risk_along(
+    p_city core.cities, p_line geometry, p_at timestamptz, p_speed_mps float8 default null
+)
 returns table (
     segment integer, from_m float8, to_m float8, risk float8, known_share float8, geom geometry, isolated_legs core.isolated_leg[],
     fast_m float8
 )
-language plpgsql stable strict parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 -- Force index scans, because the cached plan may have been made while the tables were still small.
@@ -20,6 +22,7 @@ declare
     v_terms constant record := core.risk_terms(p_city.city_id, p_at);
     v_length_m constant float8 := st_length(p_line::geography);
     v_line constant geometry := core.line_in_metres(p_line, p_city.utm_srid);
+    v_lamps_off constant text[] := core.lamps_off(array[p_city.city_id], p_at, core.usual_metres(v_length_m, p_speed_mps));
 begin
     return query
     with segments as (
@@ -49,10 +52,11 @@ begin
         left join lateral (
             select
                 core.assumed_risk(l, v_terms.all_factors, v_terms.street_factors, v_terms.mean_risk) as risk,
-                core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.isolation, e.isolation_reason,
+                core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, g.isolation, g.isolation_reason,
                 (l.all_density is not null)::integer as is_known, l.is_fast
             -- Without "+ 0", the planner would search for the link once for each of the two tables.
             from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id + 0
+            cross join lateral core.lighting(e, v_lamps_off) as g
             where l.edge_id = coalesce(
                 (select c.edge_id from core.nearest_link(p_city.city_id, p_city.utm_srid, s.at, v_close_m) as c where c.distance_m < v_close_m),
                 (select c.edge_id from core.nearest_link(p_city.city_id, p_city.utm_srid, s.at, v_reach_m) as c))
@@ -68,6 +72,6 @@ begin
 end
 $$;
 
-comment on function core.risk_along(core.cities, geometry, timestamptz) is
+comment on function core.risk_along(core.cities, geometry, timestamptz, float8) is
 'Returns the risk at p_at along any line (EPSG:4326), in pieces of 100 m (the last one is shorter). Each piece is sampled four times. A sample takes the risk (core.assumed_risk) and the isolation of the nearest road link within about 30 m. If there is no such link, it takes the city''s mean risk, and counts as isolated if it lies within the map.';
-grant execute on function core.risk_along(core.cities, geometry, timestamptz) to saferoute_api, saferoute_tasks;
+grant execute on function core.risk_along(core.cities, geometry, timestamptz, float8) to saferoute_api, saferoute_tasks;

@@ -5,7 +5,8 @@ declare
     -- A walk with more exposure names smaller gains too, because they are the reason for offering it.
     v_trade_m constant float8 := case when core.has_more_exposure(p_route, p_shortest) then 30 end;
     v_isolated_m constant float8 := p_shortest.isolated_m - p_route.isolated_m;
-    v_fast_m constant float8 := p_shortest.fast_m - p_route.fast_m;
+    v_road_m constant float8 := greatest(
+        p_shortest.fast_m - p_route.fast_m, p_shortest.carriageway_m - p_route.carriageway_m);
     v_gap constant text := core.exposure_gap(p_route.exposure_m, p_shortest.exposure_m);
 begin
     return array_remove(array[
@@ -16,7 +17,7 @@ begin
         end,
         case when core.is_isolation_notable(v_isolated_m) or v_isolated_m >= v_trade_m then 'less_isolation' end,
         case
-            when core.follows_fast_road(v_fast_m) or v_fast_m >= v_trade_m then 'less_traffic'
+            when core.follows_fast_road(v_road_m) or v_road_m >= v_trade_m then 'less_traffic'
             when core.crossing_danger(p_route) < core.crossing_danger(p_shortest) then 'less_traffic'
         end
     ], null);

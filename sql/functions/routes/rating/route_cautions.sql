@@ -10,9 +10,11 @@ declare
     v_is_private boolean;
     v_risky_m float8;
 begin
-    select bool_or(t.street = 'the steps'), bool_or(t.privacy in ('way', 'gate')), (
-        select sum(s.to_m - s.from_m) from json_to_recordset(p_risky_stretches) as s (from_m float8, to_m float8)
-    ) into v_has_steps, v_is_private, v_risky_m
+    select
+        bool_or(t.street = 'the steps' or t.passage in ('steps', 'stile', 'ladder', 'escalator')),
+        bool_or(t.privacy in ('way', 'gate')),
+        (select sum(s.to_m - s.from_m) from json_to_recordset(p_risky_stretches) as s (from_m float8, to_m float8))
+    into v_has_steps, v_is_private, v_risky_m
     from unnest(p_route.turns) as t;
     return array_remove(array[
         case when v_has_steps then 'steps' end,

@@ -4,6 +4,7 @@ as $$
 declare
     v_gains constant text[] := core.route_advantages(p_route, p_shortest);
     v_fast_m constant float8 := 10 * round((p_shortest.fast_m - p_route.fast_m) / 10);
+    v_carriageway_m constant float8 := 10 * round((p_shortest.carriageway_m - p_route.carriageway_m) / 10);
     v_gap constant text := core.exposure_gap(p_shortest.exposure_m, p_route.exposure_m);
 begin
     return concat(
@@ -18,7 +19,10 @@ begin
         ' in order to avoid ' || nullif(concat_ws(' and ',
             case when 'less_isolation' = any(v_gains)
                 then 10 * round((p_shortest.isolated_m - p_route.isolated_m) / 10) || ' m of isolated ways' end,
-            case when v_fast_m > 0 then v_fast_m || ' m of fast road' end,
+            case
+                when v_fast_m > 0 then v_fast_m || ' m of fast road'
+                when v_carriageway_m > 0 then v_carriageway_m || ' m on the carriageway'
+            end,
             case when core.crossing_danger(p_route) < core.crossing_danger(p_shortest)
                 then 'unmarked crossings of main roads' end
         ), ''));

@@ -1,5 +1,5 @@
 create or replace function core.walk_exposure(
-    p_walk core.found_walk, p_at timestamptz, out exposure_m float8, out known_m float8, out isolated_m float8, out penalty_m float8
+    p_walk core.found_walk, p_trip core.trip, out exposure_m float8, out known_m float8, out isolated_m float8, out penalty_m float8
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -9,15 +9,17 @@ begin
     with terms as materialized (
         select c.city_id, r.*
         from (select distinct (u.edge_id / 1000000000)::integer as city_id from unnest(p_walk.edge_ids) as u (edge_id)) as c
-        cross join lateral core.risk_terms(c.city_id, p_at) as r
+        cross join lateral core.risk_terms(c.city_id, p_trip.depart_at) as r
     ),
 
     legs as (
         select abs(u.to_fraction - u.from_fraction) * l.length_m as length_m, l.all_density is not null as is_known,
-            core.assumed_risk(l, t.all_factors, t.street_factors, t.mean_risk) as risk, e.isolation, l.night_penalty
+            core.assumed_risk(l, t.all_factors, t.street_factors, t.mean_risk) as risk, n.isolation,
+            l.night_penalty + case when not n.is_lit then l.unlit_penalty else 0 end as night_penalty
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, from_fraction, to_fraction)
         inner join core.road_links as l on l.edge_id = u.edge_id
         inner join core.road_edges as e on e.edge_id = u.edge_id
+        cross join lateral core.lighting(e, p_trip.lamps_off) as n
         inner join terms as t on t.city_id = l.city_id
     )
 
@@ -29,6 +31,6 @@ begin
 end
 $$;
 
-comment on function core.walk_exposure(core.found_walk, timestamptz) is
-'Returns a walk''s totals at a time: metres weighted by risk, metres covered by a source, isolated metres, and metres weighted by the night penalty.';
-grant execute on function core.walk_exposure(core.found_walk, timestamptz) to saferoute_api;
+comment on function core.walk_exposure(core.found_walk, core.trip) is
+'Returns a walk''s totals at the time of its trip: metres weighted by risk, metres covered by a source, isolated metres, and metres weighted by the night penalty.';
+grant execute on function core.walk_exposure(core.found_walk, core.trip) to saferoute_api;

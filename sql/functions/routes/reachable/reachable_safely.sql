@@ -16,6 +16,7 @@ declare
     v_clock timestamp;
     v_period tstzrange;
     v_is_dark boolean;
+    v_lamps_off text[];
 begin
     perform core.check_time(p_at);
     if p_minutes is null or p_minutes not between 1 and 60 then
@@ -39,6 +40,7 @@ begin
     end if;
     v_clock := p_at at time zone v_city.time_zone;
     v_period := core.city_data_period(v_city.city_id);
+    v_lamps_off := core.lamps_off(array[v_city.city_id], p_at, p_minutes * 60 * core.walking_speed());
     v_is_dark := core.is_dark(p_position, p_at, p_minutes * 60 * core.walking_speed());
     return (
         with reached as materialized (
@@ -61,9 +63,10 @@ begin
         pieces as materialized (
             select
                 core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, s.length_m, s.risk, s.is_known, s.starts_m,
-                s.is_listed, e.is_lit, e.isolation,
+                s.is_listed, n.is_lit, n.isolation,
                 case when s.begins = 0 and s.ends = 1 then e.geom else core.cut_street(e.geom, v_city.utm_srid, s.begins, s.ends) end as geom
             from sorted as s inner join core.road_edges as e on e.edge_id = s.edge_id
+            cross join lateral core.lighting(e, v_lamps_off) as n
             where s.needs_line
         ),
 

@@ -15,6 +15,7 @@ declare
     v_street_factors constant float8[] := v_terms.street_factors;
     v_middle constant point := center(p_bounds);
     v_when constant record := core.walk_minutes(p_city_id, p_at, p_minutes * 60 * core.walking_speed() / 1.3);
+    v_lamps_off constant text[] := core.lamps_off(array[p_city_id], p_at, p_minutes * 60 * core.walking_speed());
     -- Imports give neighbouring edges and vertices similar ids, so closures are looked up for blocks of ids at once.
     v_block constant integer := 256;
 begin
@@ -28,6 +29,7 @@ begin
         where l.city_id + 0 = p_city_id and l.bounds && p_bounds
             and least(l.source_at <-> v_middle, l.target_at <-> v_middle) <= 1.01 * width(p_bounds) / 2
             and not (l.all_density is not null and r.risk >= 0.5) and not (p_is_dark and l.night_penalty > 0)
+            and (l.lamp_hours is null or l.lamp_hours <> all(v_lamps_off))
             and l.base_penalty < 1 and (l.estate is null or l.estate = p_estate)
     ),
 

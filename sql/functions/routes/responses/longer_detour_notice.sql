@@ -5,7 +5,7 @@ as $$
 declare
     v_walk constant core.found_walk := core.most_cautious_walk(p_found);
 begin
-    if v_walk.aversion <= p_route.best_for or (core.walk_exposure(v_walk, p_trip.depart_at)).isolated_m > p_route.isolated_m / 2 then
+    if v_walk.aversion <= p_route.best_for or (core.walk_exposure(v_walk, p_trip)).isolated_m > p_route.isolated_m / 2 then
         return null;
     end if;
     return format('A longer walk of %s m avoids most of that: allow a longer detour to get it.', 10 * round(v_walk.length_m / 10));

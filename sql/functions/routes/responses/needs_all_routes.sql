@@ -7,7 +7,7 @@ declare
     v_route core.offered_walk;
     v_shortest_exposure_m constant float8 := case
         when p_routes[1].aversions[1] = 0 then p_routes[1].exposure_m
-        else (select min((core.walk_exposure(w, p_trip.depart_at)).exposure_m) from unnest(p_found) as w
+        else (select min((core.walk_exposure(w, p_trip)).exposure_m) from unnest(p_found) as w
             where w.aversion = 0)
     end;
 begin

@@ -13,13 +13,13 @@ begin
             return null;
         end if;
     end loop;
-    v_sums := core.walk_exposure(v_walk, p_trip.depart_at);
+    v_sums := core.walk_exposure(v_walk, p_trip);
     if v_sums.exposure_m > v_much * (select min(r.exposure_m) from unnest(p_routes) as r) then
         return null;
     end if;
     -- Do not suggest a walk that is more isolated than the shortest. Little crime is recorded in the woods, so a long
     -- way through them has a low exposure without being safer.
-    if v_sums.isolated_m > (select (core.walk_exposure(w, p_trip.depart_at)).isolated_m from unnest(p_found) as w where w.aversion = 0 limit 1) then
+    if v_sums.isolated_m > (select (core.walk_exposure(w, p_trip)).isolated_m from unnest(p_found) as w where w.aversion = 0 limit 1) then
         return null;
     end if;
     return json_build_object(

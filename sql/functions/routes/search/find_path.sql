@@ -11,6 +11,7 @@ create or replace function core.find_path(
     p_straight_m float8 default 0,
     p_is_dark boolean default false,
     p_near_pieces core.near_piece[] default '{}',
+    p_lamps_off text[] default '{}',
     out edge_ids bigint[],
     out from_fractions float8[],
     out to_fractions float8[],
@@ -26,7 +27,8 @@ declare
     v_from_at constant point := core.link_point(p_from_edge, p_from_fraction);
     v_to_at constant point := core.link_point(p_to_edge, p_to_fraction);
     v_arcs text := core.path_arcs(
-        p_city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark);
+        p_city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark,
+        p_lamps_off);
     v_is_restricted constant boolean := p_avoided <> '{}' or cardinality(p_near_pieces) > 0;
     v_allowed text;
     v_unrestricted bigint[];
@@ -41,7 +43,8 @@ begin
         v_corners := core.shared_corners(p_city_id, v_ends.city_id);
         v_ends.are_joined := v_corners.places is not null;
         v_arcs := core.joined_arcs(v_arcs, core.path_arcs(
-            v_ends.city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark
+            v_ends.city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark,
+            p_lamps_off
         ), v_corners.vertex_ids, v_corners.other_ids, v_corners.places);
     end if;
     -- Skip the search if start and destination lie in unconnected parts of the street network. It would read the whole
@@ -95,10 +98,12 @@ end
 $$;
 
 comment on function core.find_path(
-    integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[]
+    integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[],
+    text[]
 ) is
 'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_straight_m). The links in p_avoided are used only if the walk starts or ends on them, and p_near_pieces cost more or are barred. docs/explanations/routing.md proves that the result is optimal.';
 grant execute on function core.find_path(
-    integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[]
+    integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[],
+    text[]
 )
 to saferoute_api;

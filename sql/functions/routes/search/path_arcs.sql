@@ -8,7 +8,8 @@ create or replace function core.path_arcs(
     p_to_at point,
     p_at timestamptz,
     p_aversion float8,
-    p_is_dark boolean
+    p_is_dark boolean,
+    p_lamps_off text[]
 ) returns text
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -18,8 +19,8 @@ declare
     -- the mean risk as a literal, because PostgreSQL does not inline a function that uses a subquery argument twice.
     v_cost constant text := case when p_aversion = 0 then '(l.length_m + core.threshold_cost(l.is_threshold, 0))' else format(
         'core.link_cost(l, core.search_risk(l, (select all_factors from terms), '
-        '(select street_factors from terms), %L, %L), %L, %L)',
-        (core.risk_terms(p_city_id, p_at)).mean_risk, core.risk_verdict(p_city_id), p_aversion, p_is_dark) end;
+        '(select street_factors from terms), %L, %L), %L, %L, %L)',
+        (core.risk_terms(p_city_id, p_at)).mean_risk, core.risk_verdict(p_city_id), p_aversion, p_is_dark, p_lamps_off) end;
 begin
     return format(
         $query$
@@ -38,9 +39,9 @@ end
 $$;
 
 comment on function core.path_arcs(
-    integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean
+    integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean, text[]
 ) is
 'Build the query for all arcs of a city''s street graph with their core.link_cost, including the arcs that connect the walk''s start and destination (core.end_arcs). The query contains the placeholder $bounds, which core.corridor_query replaces with the bounding box of its search area.';
 grant execute on function core.path_arcs(
-    integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean
+    integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean, text[]
 ) to saferoute_api;

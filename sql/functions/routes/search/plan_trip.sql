@@ -28,7 +28,7 @@ begin
     v_trip.to_city_id := p_to_city.city_id;
     v_trip.depart_at := p_depart_at;
     v_trip.speed_mps := p_needs.speed_mps;
-    v_trip.is_dark := core.is_dark_trip(p_stops, p_depart_at, p_needs.speed_mps);
+    v_trip := core.with_darkness(v_trip, p_stops);
     v_trip.from_distance_m := v_ends.from_distance_m;
     v_trip.to_distance_m := v_ends.to_distance_m;
     v_trip.from_obstacle := v_ends.from_obstacle;
@@ -49,7 +49,7 @@ begin
     end loop;
     v_trip.edge_ids := v_trip.edge_ids || v_ends.to_edge;
     v_trip.fractions := v_trip.fractions || v_ends.to_fraction;
-    v_trip.avoided := case when p_avoid = '{}' then '{}' else core.streets_named(v_city_ids, p_avoid) end;
+    v_trip.avoided := case when p_avoid = '{}' then '{}' else core.streets_named(v_city_ids, p_avoid, v_trip.lamps_off) end;
     if p_needs.is_step_free or p_needs.keep_away is not null then
         v_circles := core.circles_on_map(array[p_city, p_to_city], p_needs.keep_away);
         v_trip.needs_notice := core.needs_notice(p_needs, v_trip.edge_ids, v_circles);

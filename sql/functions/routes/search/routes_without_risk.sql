@@ -10,6 +10,7 @@ declare
     v_routes core.offered_walk[] := p_routes;
     v_shortest core.offered_walk;
     v_cautious core.offered_walk;
+    v_meets_traffic boolean;
 begin
     if v_routes[1].aversions[1] <> 0 then
         v_routes := core.routes_of(p_city, p_trip, p_found, array[0, v_highest], p_max_detour, p_is_guided);
@@ -17,7 +18,9 @@ begin
     v_shortest := v_routes[1];
     v_shortest.aversions := '{0}';
     v_shortest.best_for := 0;
-    if v_highest = 0 or (p_trip.is_dark or v_shortest.fast_m > 0 or v_shortest.unmarked_crossings <> '{}') is not true then
+    v_meets_traffic := v_shortest.fast_m > 0 or v_shortest.unmarked_crossings <> '{}'
+        or core.follows_fast_road(v_shortest.carriageway_m - v_routes[cardinality(v_routes)].carriageway_m);
+    if v_highest = 0 or (p_trip.is_dark or v_meets_traffic) is not true then
         return array[v_shortest];
     end if;
     foreach v_cautious in array v_routes loop

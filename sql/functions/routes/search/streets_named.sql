@@ -1,5 +1,5 @@
-create or replace function core.streets_named(p_city_ids integer[], p_names text[]) returns bigint[]
-language plpgsql stable strict parallel safe security invoker
+create or replace function core.streets_named(p_city_ids integer[], p_names text[], p_lamps_off text[]) returns bigint[]
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -18,7 +18,8 @@ begin
         union all
         select v_steps where e.highway = 'steps' or e.step_barrier in ('steps', 'stile', 'ladder', 'escalator')
     ) as s (name)
-    where e.city_id = any(p_city_ids) and (s.name = any(v_names) or not e.is_lit and v_unlit = any(v_names));
+    cross join lateral core.lighting(e, p_lamps_off) as l
+    where e.city_id = any(p_city_ids) and (s.name = any(v_names) or not l.is_lit and v_unlit = any(v_names));
     v_missing := (select min(n) from unnest(p_names) as n where lower(btrim(n)) <> all(v_found || v_unlit));
     if v_missing is not null then
         perform core.fail('SR170', v_missing);
@@ -27,6 +28,6 @@ begin
 end
 $$;
 
-comment on function core.streets_named(integer[], text[]) is
-'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. "the steps" includes steps that have a name, single steps, stiles, ladders and escalators. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit, and raises no error if there are none.';
-grant execute on function core.streets_named(integer[], text[]) to saferoute_api;
+comment on function core.streets_named(integer[], text[], text[]) is
+'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. "the steps" includes steps that have a name, single steps, stiles, ladders and escalators. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit or have p_lamps_off, and raises no error if there are none.';
+grant execute on function core.streets_named(integer[], text[], text[]) to saferoute_api;

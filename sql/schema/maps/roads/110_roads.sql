@@ -91,7 +91,7 @@ comment on column core.road_edges.is_for_customers is 'Whether the edge lies in 
 comment on column core.road_edges.conveyance is '"lift", "escalator" or "moving walkway" for such a way; otherwise null.';
 comment on column core.road_edges.lift_ends is 'The ends that are a lift: 0 for neither, 1 for the source, 2 for the target and 3 for both.';
 comment on column core.road_edges.floor is 'The OSM level tag, if it is one number.';
-comment on column core.road_edges.lamp_hours is 'The hours of the way''s lamps; null unless the map gives some.';
+comment on column core.road_edges.lamp_hours is 'The hours of the way''s lamps, in the syntax of lit:conditional on a lit way; null unless the map gives some.';
 create index if not exists road_edges_step_barriers on core.road_edges (city_id) include (edge_id)
 where step_barrier is not null;
 create index if not exists road_edges_geom on core.road_edges using gist (geom);
@@ -155,7 +155,7 @@ comment on column core.road_links.crossing_penalty is 'The amount that a route s
 comment on column core.road_links.estate is 'As in core.road_edges.';
 comment on column core.road_links.is_threshold is 'As in core.road_edges.';
 comment on column core.road_links.lamp_hours is 'As in core.road_edges.';
-comment on column core.road_links.unlit_penalty is 'The penalty that applies after dark while the link''s lamps are off.';
+comment on column core.road_links.unlit_penalty is 'The amount that is added to night_penalty while the link''s lamps are off.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
 create index if not exists road_links_city on core.road_links (city_id);
 grant select on core.road_links to saferoute_api;

@@ -16,6 +16,8 @@ values
 ('wide_road_lanes', 4, 'A road with this many lanes is wide, and counts as divided.'),
 ('wide_road_kmh', 60, 'This speed is assumed for a wide road without a sidewalk and without a speed limit.'),
 ('largest_estate_m', 10000, 'Streets behind a private way that are longer in total are a district, not an estate.'),
+('lamps_off_hour', 23, 'Lamps with the meaning lit_part_night are assumed to go off at this hour.'),
+('lamps_on_hour', 5, 'Such lamps are assumed to come on again at this hour.'),
 ('indoor_opening_hour', 6, 'An indoor passage without tagged hours opens at this full hour.'),
 ('indoor_closing_hour', 22, 'An indoor passage without tagged hours closes at this full hour.')
 on conflict (name) do update set description = excluded.description;

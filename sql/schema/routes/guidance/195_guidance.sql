@@ -44,7 +44,8 @@ begin
             is_fast boolean,
             fork_edge_ids bigint[],
             bearing float8,
-            privacy text
+            privacy text,
+            passage text
         );
     end if;
     if to_regtype('core.walk_bend') is null then
@@ -76,17 +77,18 @@ comment on type core.walk_segment is 'The straight piece of a walk between two c
 comment on column core.walk_segment.from_at is 'Longitude and latitude of its start.';
 comment on column core.walk_segment.starts_m is 'Metres from the start of the walk.';
 comment on column core.walk_segment.name is 'The name of the way, or of the street whose sidewalk it is; null if there is none.';
-comment on column core.walk_segment.kind is 'sidewalk, tunnel, or else the OSM highway tag.';
+comment on column core.walk_segment.kind is 'sidewalk, tunnel, escalator, or else the OSM highway tag.';
 comment on column core.walk_segment.risk is 'Risk from 0 to 1 at the hour of the walk; null if unknown.';
 comment on column core.walk_segment.isolation is 'The fraction, 0 to 1, of the segment''s street that is isolated.';
 comment on column core.walk_segment.side_bearings is 'The distinct whole bearings, in ascending order, of the ways at the segment''s start that the walk does not use; null if the start is not a junction.';
 comment on column core.walk_segment.fork_bearings is 'The exact bearings of those ways that lead roughly straight on; null if there is none. core.fork_side decides whether they make a fork.';
 comment on column core.walk_segment.fork_edge_ids is 'The edge of each of fork_bearings.';
 comment on column core.walk_segment.bearing is 'The core.bearing from its start to its end.';
-comment on column core.walk_segment.crossing is 'As in core.road_contact if the walk crosses a main road at the segment''s start; otherwise null.';
+comment on column core.walk_segment.crossing is 'As in core.road_crossing if the walk crosses a road at the segment''s start; otherwise null.';
 comment on column core.walk_segment.crossed_road is 'The name of that road.';
 comment on column core.walk_segment.is_fast is 'As in core.road_links.';
 comment on column core.walk_segment.privacy is 'As in core.road_edges.';
+comment on column core.walk_segment.passage is 'As in core.turn. Only the first segment of an edge has a lift.';
 comment on type core.walk_bend is 'A place where a walk changes direction, from point first_corner to point last_corner of its line.';
 comment on column core.walk_bend.main_corner is 'The point where most of the turning happens.';
 comment on column core.walk_bend.modifier is 'The core.turn_modifier of the angle between the two bearings.';

@@ -46,7 +46,8 @@ begin
             is_step_free boolean,
             kept_away bigint[],
             near_pieces core.near_piece[],
-            needs_notice text
+            needs_notice text,
+            lamps_off text[]
         );
     end if;
     if to_regtype('core.walk_wish') is null then
@@ -88,6 +89,7 @@ comment on column core.trip.is_dark is 'Whether the sun is down at any time duri
 comment on column core.trip.kept_away is 'The links that lead into a barred circle (core.with_keep_away); null if the walker named no place.';
 comment on column core.trip.near_pieces is 'The result of core.near_pieces; null if no stop is near a circle.';
 comment on column core.trip.needs_notice is 'Says which of the walker''s needs cannot be met in full, or is null.';
+comment on column core.trip.lamps_off is 'The core.lamps_off during the walk; null by day.';
 comment on type core.found_walk is 'The lowest-cost walk for one level of risk aversion, in the form that core.find_path returns.';
 
 insert into core.error_codes (code, http_status, message, hint) values

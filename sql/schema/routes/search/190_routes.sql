@@ -11,7 +11,8 @@ begin
             bend float8,
             isolated_before_m float8,
             fast_before_m float8,
-            privacy text
+            privacy text,
+            passage text
         );
     end if;
     if to_regtype('core.isolated_leg') is null then
@@ -52,7 +53,8 @@ begin
             name text,
             kind text,
             geom geometry,
-            privacy text
+            privacy text,
+            passage text
         );
     end if;
     if to_regtype('core.offered_walk') is null then
@@ -75,7 +77,8 @@ begin
             crossings core.road_crossing[],
             pieces core.walk_piece[],
             risk_verdict text,
-            off_street_m float8
+            off_street_m float8,
+            carriageway_m float8
         );
     end if;
 end
@@ -90,6 +93,7 @@ comment on column core.turn.bend is 'Turn angle in degrees, positive to the righ
 comment on column core.turn.isolated_before_m is 'How many metres of the walk before this point are on isolated streets.';
 comment on column core.turn.fast_before_m is 'How many metres of the walk before this point are on fast roads.';
 comment on column core.turn.privacy is 'As in core.road_edges, for the step''s first edge.';
+comment on column core.turn.passage is 'The core.lift_between at the step''s start, or else the core.passage of its first edge.';
 comment on type core.isolated_leg is 'A piece of a walk that is wholly or partly isolated.';
 comment on column core.isolated_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.isolated_leg.street is 'The street name, as in the walk''s steps; null if the map has no way there.';
@@ -99,7 +103,7 @@ comment on type core.risky_leg is 'A leg whose risk is known to be high. A leg i
 comment on column core.risky_leg.leg is 'The leg''s position among all legs of the walk, counted from 1.';
 comment on column core.risky_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.risky_leg.geom is 'The line in walking direction, EPSG:4326.';
-comment on type core.road_crossing is 'A place at which a walk crosses a main road, at_m metres from its start. The other fields are those of core.road_contact.';
+comment on type core.road_crossing is 'A place at which a walk crosses a main road, at_m metres from its start. The other fields are those of core.road_contact. Guidance adds changes of side, whose crossing is "uncounted".';
 comment on type core.walk_piece is 'What guidance needs to know about the part of a walk along one road link. See core.walk_segment for the fields that it shares.';
 comment on column core.walk_piece.vertex_id is 'The vertex at which the piece begins; null if it begins within the link.';
 comment on column core.walk_piece.geom is 'The line in walking direction, EPSG:4326.';
@@ -119,4 +123,5 @@ comment on column core.offered_walk.unmarked_crossings is 'The crossings of main
 comment on column core.offered_walk.crossings is 'All crossings of main roads, marked or not. It may be null if no guidance was requested.';
 comment on column core.offered_walk.risk_verdict is 'The core.risk_verdict on the city''s map.';
 comment on column core.offered_walk.off_street_m is 'The isolated metres in woods, parks, cemeteries and tunnels, and on paths away from streets.';
+comment on column core.offered_walk.carriageway_m is 'Metres of the walk along streets whose sidewalks are ways of their own.';
 comment on column core.offered_walk.pieces is 'The pieces that have a length, in walking order; null if there is none, or if no guidance was requested.';

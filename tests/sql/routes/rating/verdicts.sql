@@ -1,5 +1,5 @@
 -- Tests the keywords by which apps describe a walk.
-select plan(11);
+select plan(14);
 
 create function pg_temp.walk(p_changes jsonb) returns core.offered_walk language sql as $$
 select jsonb_populate_record(
@@ -31,8 +31,16 @@ from (
     values
     ('{"exposure_m": 190}', '{"unmarked_crossings": [{"crossing": "unmarked"}]}', true, 'lights are worth a little more exposure'),
     ('{"exposure_m": 500}', '{"unmarked_crossings": [{"crossing": "unmarked"}]}', false, 'one crossing is not worth five times the exposure'),
+    ('{"exposure_m": 110, "carriageway_m": 0}', '{"carriageway_m": 500}', true, 'a sidewalk may be a little longer'),
+    ('{"exposure_m": 200, "carriageway_m": 0}', '{"carriageway_m": 500}', false, 'but not twice as exposed'),
     ('{"exposure_m": 110}', '{"isolated_m": 60}', true, 'a short underpass is worth avoiding')
 ) as t (walk, shortest, is_earned, why);
+
+select is(
+    core.trade_in_words(pg_temp.walk('{"exposure_m": 102, "carriageway_m": 0}'), pg_temp.walk('{"carriageway_m": 500}')),
+    'passes slightly more reported crime than the shortest in order to avoid 500 m on the carriageway',
+    'the warning says what a sidewalk avoids'
+);
 
 select is(
     array(select core.risk_level(r) from unnest('{null,0,0.2,0.5}'::float8[]) as r), '{unknown,low,some,high}',

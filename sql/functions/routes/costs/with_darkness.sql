@@ -1,0 +1,21 @@
+create or replace function core.with_darkness(p_trip core.trip, p_stops geometry[]) returns core.trip
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- Estimate the walk's length as 1.3 times the straight line, because street routes are about 30 % longer.
+    v_walk_m constant float8 := core.usual_metres(
+        1.3 * st_length(st_makeline(p_stops)::geography, false), p_trip.speed_mps);
+    v_trip core.trip := p_trip;
+begin
+    v_trip.is_dark := core.is_dark(p_stops[1], p_trip.depart_at, v_walk_m);
+    v_trip.lamps_off := case
+        when v_trip.is_dark then core.lamps_off(array[p_trip.city_id, p_trip.to_city_id], p_trip.depart_at, v_walk_m)
+    end;
+    return v_trip;
+end
+$$;
+
+comment on function core.with_darkness(core.trip, geometry[]) is
+'Sets is_dark and lamps_off for a trip through these stops (EPSG:4326), before its length is known.';
+grant execute on function core.with_darkness(core.trip, geometry[]) to saferoute_api;
