@@ -245,7 +245,7 @@ class Limits:
         """Log the recovery, but only once all Redis masters are up. One successful command does not
         prove that, because it reaches only one master.
         """
-        if self._redis.is_up and not self._redis.full.sentences:
+        if self._redis.is_up and not (self._redis.full.sentences or self._redis.refusing.sentences):
             self._is_local = False
             logger.info("[limits.counted_in_redis] Rate limits are counted in Redis again.")
 

@@ -25,6 +25,7 @@ class SignIn(Collector):
         self._signing = signing
         self._redis = redis
         self._servers = servers
+        redis.refusing.suspect()  # Find out at the start, before somebody fails to sign in.
 
     def obstacles(self) -> list[str]:
         """Return the reasons why people cannot sign in, or an empty list."""
@@ -35,7 +36,7 @@ class SignIn(Collector):
             "no primary database server answers": self._servers.states()["primary"] > 0,
         }
         unmet = [obstacle for obstacle, is_met in needs.items() if not is_met]
-        return unmet + self._redis.full.sentences
+        return unmet + self._redis.full.sentences + self._redis.refusing.sentences
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauge for `/metrics`."""

@@ -33,9 +33,9 @@ from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
 from redis.typing import KeyT
 
-from common.redis import patience
+from common.redis import failures, patience
 from common.redis.deadline import Deadline
-from common.redis.failures import CHECK_ERRORS, FAILURES, Backoff, describe, is_stale, means_gone
+from common.redis.failures import CHECK_ERRORS, FAILURES, Backoff, describe, is_stale
 from common.redis.memory import FullNodes
 from common.redis.nodes import (
     OnlyNode,
@@ -43,9 +43,11 @@ from common.redis.nodes import (
     ask_for_shards,
     ask_importing,
     close_idle,
+    has_shard,
     keep_connections,
     redirect_target,
 )
+from common.redis.refusals import RefusingNodes
 from common.security import tls
 from common.settings import Settings
 
@@ -70,7 +72,7 @@ _log = logging.getLogger(__name__)
 
 
 class RedisGoneError(Exception):
-    """Redis is unavailable: slow, unreachable, failing over, full, or not yet discovered."""
+    """Redis is unavailable: slow, unreachable, failing over, full, refusing or undiscovered."""
 
 
 class Redis(RedisCluster):
@@ -116,8 +118,8 @@ class Redis(RedisCluster):
             lambda: asyncio.Semaphore(_CONNECTIONS)
         )
         self._troubles: dict[str, str] = {}
-        self.full = FullNodes()
-        """The masters that are full. They are not in `troubles`, because reads still work."""
+        # Full and refusing masters are not in `troubles`, because other commands still work.
+        self.full, self.refusing = FullNodes(), RefusingNodes()
         self._is_known = False
         self._needs_reconnect: set[str] = set()
         self._check_requested = asyncio.Event()
@@ -240,9 +242,7 @@ class Redis(RedisCluster):
         self._refuse_if_gone(node)
         try:
             return await self._within_budget(node, self._run_limited(node, args, options))
-        # Re-raise MovedError here, or the next clause would catch it: it is a subclass of AskError
-        # in redis-py.
-        except exceptions.MovedError:
+        except exceptions.MovedError:  # The next clause would catch this subclass of AskError.
             raise
         except exceptions.AskError as ask:
             importer = redirect_target(self.nodes_manager, ask)
@@ -280,8 +280,10 @@ class Redis(RedisCluster):
         except exceptions.AskError:
             raise
         except FAILURES as error:
-            if isinstance(error, exceptions.ResponseError) and not means_gone(error):
+            if isinstance(error, exceptions.ResponseError) and not failures.means_gone(error):
                 raise
+            if failures.is_forbidden(error):
+                self.refusing.suspect()
             if node is not None and is_stale(error):
                 self._needs_reconnect.add(node.name)
             self._check_requested.set()
@@ -331,6 +333,7 @@ class Redis(RedisCluster):
             # This node is no longer a master, so its problem no longer matters.
             self._clear_trouble(name)
         self.full.keep_only([node.name for node in masters])
+        self.refusing.keep_only([node.name for node in masters])
         await asyncio.gather(*(self._probe(node) for node in masters))
         self._is_known = bool(masters and self.commands_parser.commands)
 
@@ -341,7 +344,7 @@ class Redis(RedisCluster):
         """
         nodes = self.nodes_manager.startup_nodes.values()
         shards = await ask_for_shards(sorted(nodes, key=lambda node: node.name in self._troubles))
-        if self._is_known and all(self._knows(*shard) for shard in shards):
+        if self._is_known and all(has_shard(self.nodes_manager, *shard) for shard in shards):
             return
         async with asyncio.timeout(8 * _NODE_TIMEOUT_S):
             if self._is_known:
@@ -351,13 +354,8 @@ class Redis(RedisCluster):
                 await self.initialize()
             self.topology += 1
 
-    def _knows(self, first: int, last: int, master: list[Any], *_replicas: Any) -> bool:
-        address = master[0].decode(), master[1]
-        owners = [self.nodes_manager.slots_cache.get(slot) for slot in (first, last)]
-        return all(nodes and (nodes[0].host, nodes[0].port) == address for nodes in owners)
-
     async def _probe(self, node: ClusterNode) -> None:
-        """Ping a master, and record whether it is available and whether it is full.
+        """Ping a master, and record whether it is available, full or refusing.
 
         If the master has failed before, or this is the first check, fill its pool first.
         """
@@ -380,6 +378,8 @@ class Redis(RedisCluster):
         # Ignore a failure, because a hosted Redis may refuse INFO.
         with contextlib.suppress(*CHECK_ERRORS), Deadline(BUDGET_S):
             self.full.record(node.name, await node.execute_command("INFO", "memory"))
+        with contextlib.suppress(*CHECK_ERRORS), Deadline(_NODE_TIMEOUT_S):
+            await self.refusing.check(node, self.nodes_manager.slots_cache)
 
     async def _fill_pool(self, node: ClusterNode) -> None:
         """Open connections to a master until it has `_WARM`, and replace them if they are stale.

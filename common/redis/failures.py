@@ -2,6 +2,7 @@
 
 import math
 import random
+import re
 
 from redis import exceptions
 
@@ -21,6 +22,13 @@ _REFUSALS = (
     exceptions.OutOfMemoryError,
     exceptions.ReadOnlyError,
 )
+_OUTAGES = ("MISCONF", "NOREPLICAS", "BUSY ")
+_FORBIDDEN = re.compile(
+    r"ACL failure|user executing the script|not allowed|not supported"
+    r"|(unknown|unsupported) (\w+ )?command|command.* disabled",
+    re.IGNORECASE,
+)
+"""The wordings of a forbidden command. Redis gives these errors no code of their own."""
 
 
 def is_stale(error: BaseException) -> bool:
@@ -32,15 +40,28 @@ def is_stale(error: BaseException) -> bool:
     return is_broken and not isinstance(error, TimeoutError)
 
 
+def is_forbidden(error: BaseException) -> bool:
+    """Return whether an ACL or the provider forbids the command, or one that its script calls."""
+    if not isinstance(error, exceptions.ResponseError) or _is_outage(error):
+        return False  # A full server also says that a command is "not allowed".
+    return isinstance(error, exceptions.NoPermissionError) or bool(_FORBIDDEN.search(str(error)))
+
+
 def means_gone(error: exceptions.ResponseError) -> bool:
     """Return whether the error means that the node is unavailable, not that the command is bad."""
-    return isinstance(error, _REFUSALS) or str(error).startswith("MISCONF")
+    return _is_outage(error) or is_forbidden(error)
+
+
+def _is_outage(error: exceptions.ResponseError) -> bool:
+    return isinstance(error, _REFUSALS) or str(error).startswith(_OUTAGES)
 
 
 def describe(error: BaseException) -> str:
     """Describe a Redis failure for an operator."""
     if (untrusted := tls.refusal(error)) is not None:
         return untrusted
+    if is_forbidden(error):  # Redis's own message can quote keys and arguments.
+        return "the server refuses a command that Safe Route needs (run `saferoute check`)"
     match error:
         case exceptions.AuthenticationError():
             return "the password was rejected (check SAFEROUTE_REDIS_PASSWORD or the Redis URL)"

@@ -84,6 +84,13 @@ def redirect_target(manager: NodesManager, ask: exceptions.AskError) -> ClusterN
     return node
 
 
+def has_shard(manager: NodesManager, first: int, last: int, master: list[Any], *_: Any) -> bool:
+    """Return whether the slot map agrees with an entry of CLUSTER SLOTS."""
+    address = master[0].decode(), master[1]
+    owners = [manager.slots_cache.get(slot) for slot in (first, last)]
+    return all(nodes and (nodes[0].host, nodes[0].port) == address for nodes in owners)
+
+
 async def ask_for_shards(nodes: list[ClusterNode]) -> list[Any]:
     """Return CLUSTER SLOTS from the first of the nodes that replies."""
     failures: list[Exception] = []

@@ -6,6 +6,7 @@ before it installs, and `saferoute check` runs them on a finished installation.
 
 import asyncio
 import time
+from contextlib import suppress
 from typing import Any
 
 import psycopg
@@ -13,8 +14,10 @@ from redis import exceptions
 from redis.asyncio.cluster import ClusterNode
 
 from common.graphs import processor
+from common.redis import refusals
 from common.redis.client import BUDGET_S, Redis
 from common.redis.failures import describe
+from common.redis.keys import last_key, sessions_key
 from common.security.tls import TlsError
 from common.settings import Settings
 from ops.database.partitions import client_programs
@@ -26,8 +29,6 @@ _REDIS_MAJOR = 7
 """The oldest supported Redis version. We need sharded pub/sub, which came with Redis 7."""
 _TIMEOUT_S = 5
 _PINGS = 5
-_PROBE_SCRIPT = "return redis.call('SPUBLISH', KEYS[1], '')"
-"""A script that tests whether Lua and sharded pub/sub work, without storing anything."""
 _REDIS_FAILURES = (OSError, RuntimeError, exceptions.RedisError)
 
 
@@ -188,7 +189,16 @@ async def _examine(node: ClusterNode, *, is_alone: bool) -> list[Finding]:
             return problem("has no cluster mode, so it must be the only address")
         if info.get("role") == "slave":
             return problem("is a replica: use the address of its primary")
-        await node.execute_command("EVAL", _PROBE_SCRIPT, 1, "saferoute:check")
+    await node.execute_command("COMMAND COUNT")  # redis-py needs COMMAND to find a command's keys.
+    # Each master has its own ACL. Of its ranges of slots, keep the largest.
+    shards = sorted(await node.execute_command("CLUSTER SLOTS"), key=lambda each: each[1] - each[0])
+    masters = {
+        (host.decode() or node.host, port): range(first, last + 1)
+        for first, last, (host, port, *_), *_ in shards
+    }
+    tried = await asyncio.gather(*(_refusal(node, *master) for master in masters.items()))
+    if refusal := next(filter(None, tried), None):
+        return [Finding("Redis", "problem", refusal)]
     found = [Finding("Redis", "ok", f"version {version}, {kind}, at {node.name}")]
     if (policy := info.get("maxmemory_policy", "noeviction")) != "noeviction":
         text = f"with maxmemory-policy {policy}, a full Redis signs people out: set noeviction"
@@ -201,6 +211,34 @@ async def _examine(node: ClusterNode, *, is_alone: bool) -> list[Finding]:
         )
         found.append(Finding("Redis", "warning", text))
     return found
+
+
+async def _refusal(known: ClusterNode, address: tuple[str, int], slots: range) -> str | None:
+    """Say what the master at `address` refuses, if anything. Connect to it as to `known`."""
+    if (tag := refusals.tag_for(lambda slot: slot in slots)) is None:
+        return None
+    options = known.connection_kwargs | dict(zip(("host", "port"), address, strict=True))
+    master = ClusterNode(connection_class=known.connection_class, **options)
+    channel = f"live:{{{tag}}}"
+    probes = {
+        sessions_key(tag): refusals.FOR_SIGN_IN,
+        last_key(tag): refusals.FOR_THE_REST,
+        channel: refusals.FOR_CHANNELS,
+    }
+    try:
+        with suppress(exceptions.AskError):  # The slot is just moving to another master.
+            for key, commands in probes.items():
+                if refused := await refusals.first_refused(master, key, commands):
+                    return (
+                        f"{master.name} refuses a command that Safe Route needs: allow {refused}, "
+                        "or use another Redis"
+                    )
+            await master.execute_command("SSUBSCRIBE", channel)
+    except (OSError, exceptions.ConnectionError, exceptions.TimeoutError) as error:
+        return f"the master {master.name} cannot be used: {describe(error)}"
+    finally:
+        await master.disconnect()
+    return None
 
 
 async def _round_trip(node: ClusterNode) -> float:
