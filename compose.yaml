@@ -7,6 +7,9 @@ services:
       - "127.0.0.1:18000:18000"
       # The playground shows every sign-in code, so publish it only on 127.0.0.1.
       - "127.0.0.1:18001:18001"
+    environment:
+      # Some Linux guests on an Apple M4 report instructions that they lack, and OpenSSL would crash on those.
+      OPENSSL_armcap: "0"
     volumes:
       - data:/data
     # PostgreSQL's parallel queries need more than the default of 64 MB.

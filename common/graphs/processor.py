@@ -17,8 +17,8 @@ _X86_FEATURES = ("AVX2", "FMA3")
 """The x86 features that RoutingKit needs. It also uses BMI2, which we do not check, because every
 processor with these two features has BMI2.
 """
-_AT_HWCAP2, _HWCAP2_SVE2 = 26, 1 << 1
-"""The getauxval key and bit mask that show whether an ARM processor has SVE2 instructions.
+_ARM_FEATURES = {"SVE2": (26, 1 << 1), "SVE": (16, 1 << 22)}
+"""The getauxval key (AT_HWCAP2 or AT_HWCAP) and the bit mask of each Arm feature.
 
 The values come from Linux's <elf.h> and <asm/hwcap.h>.
 """
@@ -32,7 +32,11 @@ def missing_feature() -> str | None:
         return next((name for name in _X86_FEATURES if not __cpu_features__[name]), None)
     if machine == "aarch64" and sys.platform == "linux":
         # Require SVE2 to be safe: the wheel uses SVE, and may have been compiled for SVE2.
-        return None if ctypes.CDLL(None).getauxval(_AT_HWCAP2) & _HWCAP2_SVE2 else "SVE2"
+        # On an Apple M4, kernels before 6.14 can report SVE2 although there is no SVE at all.
+        flags = ctypes.CDLL(None).getauxval
+        return next(
+            (name for name, (key, bit) in _ARM_FEATURES.items() if not flags(key) & bit), None
+        )
     return None
 
 

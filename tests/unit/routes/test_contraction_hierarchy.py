@@ -1,5 +1,7 @@
 """Compare the contraction hierarchy's cheapest paths with those of SciPy's Dijkstra."""
 
+from types import SimpleNamespace
+
 import numpy as np
 import pytest
 from scipy.sparse import coo_array
@@ -82,3 +84,15 @@ def test_path_costs_equal_those_of_dijkstra(
             assert (path.first, path.last) == (start, end)
             found += 1
     assert 0 < found < 300
+
+
+@pytest.mark.parametrize(
+    ("hwcap", "hwcap2", "missing"), [(1 << 22, 2, None), (1 << 22, 0, "SVE2"), (0, 2, "SVE")]
+)
+def test_routingkit_needs_both_sve_and_sve2_on_arm(
+    monkeypatch: pytest.MonkeyPatch, hwcap: int, hwcap2: int, missing: str | None
+) -> None:
+    libc = SimpleNamespace(getauxval={16: hwcap, 26: hwcap2}.get)
+    monkeypatch.setattr("platform.machine", lambda: "aarch64")
+    monkeypatch.setattr("ctypes.CDLL", lambda _: libc)
+    assert processor.missing_feature.__wrapped__() == missing
