@@ -76,13 +76,16 @@ def test_another_schema_is_refused(api: Api) -> None:
     assert raised.value.code == "PGRST106"
 
 
-def test_the_manuals_hook_sends_the_consistency_token_back(api: Api) -> None:
+def test_the_manuals_hook_sends_the_consistency_token_back_for_a_minute(api: Api) -> None:
     page = (REPOSITORY / "docs/explanations/consistency.md").read_text()
     with SyncPostgrestClient(api.url, headers=bearer(sub=str(uuid4()))) as client:
-        exec(page.partition("```python")[2].partition("```")[0], {"api": client})
+        sample = {"api": client}
+        exec(page.partition("```python")[2].partition("```")[0], sample)
         sent = []
         client.session.event_hooks["request"].append(sent.append)
         ends = {"from_lon": 0, "from_lat": 51, "to_lon": 0.01, "to_lat": 51}
         client.rpc("start_journey", {"journey_id": str(uuid4()), **ends}).execute()
         client.rpc("my_journeys", {}).execute()
-    assert ["x-consistency-token" in request.headers for request in sent] == [False, True]
+        sample["kept"]["until"] -= 60
+        client.rpc("my_journeys", {}).execute()
+    assert ["x-consistency-token" in request.headers for request in sent] == [False, True, False]
