@@ -14,6 +14,7 @@ from common.settings import Settings
 from ops.database.partitions import client_programs
 from ops.deployment.install import checks, configuration, needs
 from ops.servers.postgres import postgres_user
+from ops.shared.errors import OperatorError
 from tests.support.plain_redis import PASSWORD, plain_redis
 from tests.support.ports import free_port
 from tests.support.waiting import eventually
@@ -195,3 +196,30 @@ async def test_the_api_connects_to_postgresql_with_the_configured_sslmode_and_ca
         assert not await is_encrypted(database_sslmode="disable")
         with pytest.raises(OSError, match="CERTIFICATE_VERIFY_FAILED"):
             await is_encrypted(database_sslmode="verify-full", database_ca=other)
+
+
+def test_the_check_tries_pg_partman_instead_of_believing_a_providers_role(provider):
+    provider.grant_what_providers_grant()
+    provider.run("drop schema if exists partman cascade; create schema partman", "walks")
+    provider.run("create role rds_superuser; grant rds_superuser to dba")
+    assert "creating pg_partman fails (permission denied" in refusal(provider)
+
+
+def test_install_takes_no_default_address_in_silence(able, monkeypatch):
+    assert "add --public-url" in able.install("--check").stdout
+    given = able.install("--check", "--public-url", "https://walks.example")
+    assert "--public-url" not in given.stdout
+
+    monkeypatch.setattr(configuration, "settings", Settings)
+    monkeypatch.setenv("SAFEROUTE_OWN_SERVERS", "true")
+    with pytest.raises(OperatorError, match="database URL is missing"):
+        configuration.choose(able.file, None, None, None)
+    addresses = {
+        "database_hosts": "db.example:5432",
+        "redis_hosts": "redis.example:6379",
+        "redis_url": "redis://redis.example",
+        "public_url": "https://walks.example",
+    }
+    for name, value in addresses.items():
+        monkeypatch.setenv(f"SAFEROUTE_{name.upper()}", value)
+    assert addresses.items() <= configuration.choose(able.file, None, None, None).items()

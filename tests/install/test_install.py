@@ -8,7 +8,9 @@ import httpx
 import psycopg
 from dotenv import dotenv_values
 
+from common.system.paths import REPOSITORY
 from ops.database.partitions import client_programs
+from ops.database.schema import drift
 from ops.deployment import upgrade_plan
 from ops.deployment.install import needs
 from tests.contract.people.person import Person, signed
@@ -64,6 +66,7 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
         psycopg.connect(provider.superuser.conninfo("walks"), autocommit=True) as database,
     ):
         sign_up_walk_and_call_for_help(api, client, database)
+        call_while_redis_refuses_scripts(provider, api, client)
     with connect(provider.redis_port, db=3) as redis:
         assert len(redis.keys("sessions:*")) == 1
 
@@ -140,6 +143,39 @@ def sign_up_walk_and_call_for_help(api, client, database):
     call("raise_sos", alert_id=str(uuid.uuid4()), **journey)
     query = "select address from core.alert_deliveries where channel = 'sms'"
     assert (mum["address"],) in database.execute(query).fetchall()
+
+
+def call_while_redis_refuses_scripts(provider, api, client):
+    with connect(provider.redis_port) as redis:
+        redis.execute_command("ACL SETUSER", "default", "-@scripting")
+        try:
+            login = {"email": "robin@example.org", "password": "correct horse battery"}
+            assert client.post("/auth/sign-in", json=login).json()["code"] == "SR047"
+            assert client.post("/rpc/my_contacts", json={}).is_success
+            assert client.post("/rpc/raise_sos", json={"alert_id": str(uuid.uuid4())}).is_success
+            # This is the path that the manual gives to load balancers.
+            assert client.get("/.well-known/jwks.json").is_success
+            eventually(lambda: "refuses Lua scripts" in httpx.get(f"{api.admin}/ready").text)
+            assert provider.install("--check").returncode == 1
+        finally:
+            redis.execute_command("ACL SETUSER", "default", "+@all")
+
+
+def test_migrate_restores_what_the_manual_drops_for_a_providers_upgrade(provider):
+    provider.run("alter role dba superuser")
+    assert provider.install().returncode == 0
+    page = (REPOSITORY / "docs/how-to/upgrade-postgresql.md").read_text()
+    obstacles = """select evtname from pg_event_trigger
+        union select extname from pg_extension where extname = 'pgrouting'
+        union select viewname from pg_views where definition ~ 'pg_stat_activity' order by 1"""
+    before = provider.run(obstacles, "walks")
+    provider.run(page.partition("```sql")[2].partition("```")[0], "walks")
+    assert provider.run(obstacles, "walks") == []
+    done = saferoute_here("--on", provider.file, "migrate")
+    assert done.returncode == 0, done.stderr
+    assert provider.run(obstacles, "walks") == before
+    with psycopg.connect(provider.url()) as connection:
+        assert drift.differences(connection) == []
 
 
 def test_missing_rights_are_listed_and_a_dba_can_run_the_script(provider):

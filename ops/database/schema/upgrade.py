@@ -125,7 +125,7 @@ def bring_up_to_date(
                 what = error.diag.message_primary or str(error).strip().partition("\n")[0]
                 raise OperatorError(
                     f"{what}; nothing was installed (`saferoute install --check` lists what is "
-                    "missing)"
+                    "missing, and `saferoute install --sql` prints what needs a superuser)"
                 ) from error
             yield Done("schema", time.monotonic() - begun)
             return

@@ -132,6 +132,12 @@ def _examine(wanted: Settings, file: Path) -> tuple[list[Finding], bool]:
         found.append(Finding("Redis", "problem", text))
     else:
         found += checks.redis(wanted)
+    if wanted.public_url is None:
+        text = (
+            "none is set, so the links in alerts may lead to 127.0.0.1: add --public-url "
+            "https://walks.example"
+        )
+        found.append(Finding("public address", "warning", text))
     folders = (file.parent, HOME / wanted.signing_keys_directory, HOME / wanted.archive_directory)
     found += [
         Finding(

@@ -22,6 +22,13 @@ from ops.shared.errors import OperatorError
 _EXAMPLE = "postgresql://admin:password@host:5432/saferoute?sslmode=verify-full"
 _OPTIONS = {"host", "port", "user", "password", "dbname", "sslmode", "sslrootcert"}
 _SERVERS_DATABASES = ("postgres", "template0", "template1")
+_ADDRESSES = (
+    *("database_hosts", "database", "admin_user", "database_sslmode", "database_ca"),
+    *("redis_url", "redis_hosts", "redis_password", "public_url"),
+)
+"""The settings that are saved even if only this command's environment has them. Otherwise the
+checks would pass, and the programs would then connect to the default addresses.
+"""
 _SYSTEM_DATA = Path("/var/lib/saferoute")
 """The folder for keys and archives if the settings file is under /etc.
 
@@ -43,11 +50,14 @@ def choose(
             "as in `saferoute --on FILE install`."
         )
     chosen = {"own_servers": "true"}
+    for name in _ADDRESSES:
+        if value := os.environ.get(f"SAFEROUTE_{name.upper()}"):
+            chosen[name] = value
     if not database_url and known.admin_url is not None:
         database_url = known.admin_url.get_secret_value()
     if database_url:
         chosen |= _from_database_url(database_url)
-    elif not known.own_servers:
+    elif not known.own_servers or "database_hosts" not in known.model_fields_set:
         raise OperatorError(
             "The database URL is missing. Set SAFEROUTE_ADMIN_URL or --database-url, as in "
             f"{_EXAMPLE}"

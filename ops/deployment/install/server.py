@@ -28,9 +28,9 @@ _PROVIDERS_ADMINS = ["rds_superuser", "cloudsqlsuperuser", "azure_pg_admin"]
 Their members may create extensions that otherwise need a superuser.
 """
 _ALLOW_LISTS = ("azure.extensions", "rds.allowed_extensions")
-_OTHER_CONNECTIONS = 25
-"""The number of connections that the workers, the route engine and `saferoute` commands need, in
-addition to the API's connections.
+_OTHER_CONNECTIONS = 30
+"""The number of connections that the lane for alarms, the workers, the route engine and `saferoute`
+commands need, in addition to the API's connections.
 """
 _TRIAL_ROLE = "saferoute_trial"
 _OTHER_INSTALLATION = """
@@ -233,6 +233,29 @@ class Primary:
             yield (
                 f"{self._admin} may not create {name}: create it in {self._name} (schema "
                 f"{self._needs.extensions[name]}) as your provider describes, {_DBA}"
+            )
+        elif not self._is_superuser and self._needs.extensions[name] != "public":
+            yield from self._future_grants(name, is_listed=is_listed)
+
+    def _future_grants(self, name: str, *, is_listed: bool) -> Iterator[str]:
+        """Check that the admin could grant rights on an extension's tables after creating it."""
+        schema = self._needs.extensions[name]
+        if self._is_inside:
+            create = sql.SQL("create schema if not exists {0}; create extension {1} schema {0}")
+            try:
+                with self._connection.transaction(force_rollback=True):
+                    self._connection.execute(create.format(*map(sql.Identifier, (schema, name))))
+                    is_unshared = self._value(f"select exists ({_UNSHARED_TABLE})", schema, OWNER)
+            except psycopg.Error as error:
+                yield f"creating {name} fails ({reason(error)}): ask your provider, {_DBA}"
+                return
+        else:
+            # pgextwlist creates the tables as a superuser. Only its custom scripts can share them.
+            is_unshared = is_listed and not any(self._listed("extwlist.custom_path") or ())
+        if is_unshared:
+            yield (
+                f"{self._admin} may create {name}, but could not grant rights on its tables: ask "
+                f"your provider for them with the grant option, {_DBA}"
             )
 
     def _listed(self, parameter: str) -> set[str] | None:
