@@ -14,7 +14,7 @@ alerting:
 scrape_configs:
   - job_name: saferoute-api
     static_configs:
-      - targets: ["127.0.0.1:18090", "127.0.0.1:18091", "127.0.0.1:18441"] # only 18090 with saferoute-api.service
+      - targets: ["127.0.0.1:18090", "127.0.0.1:18091", "127.0.0.1:18441"] # no 18091 with saferoute-api.service
   - job_name: saferoute-live
     static_configs:
       - targets: ["127.0.0.1:18092"]

@@ -113,3 +113,15 @@ def test_the_commands_of_the_units_exist() -> None:
     assert ["partitions", "maintain"] in commands
     for command in commands:
         assert saferoute_here(*command, "--help").returncode == 0, command
+
+
+def test_the_lanes_unit_has_the_ports_and_the_priority_of_a_clusters_lane() -> None:
+    inventory = read(DEFAULT)
+    found = units.render(inventory, inventory.host("a"), place.real(15))
+    texts = (
+        found[units.SYSTEM / "saferoute-sos.service"].text.replace('"', ""),
+        (REPOSITORY / "deploy/systemd/saferoute-sos.service").read_text(),
+    )
+    facts = r"(?:API_PORT|ADMIN_PORT|LimitNICE|CPUWeight)=\S+|-m api sos"
+    theirs, ours = (set(re.findall(facts, text)) for text in texts)
+    assert (ours, len(ours)) == (theirs, 5)
