@@ -128,6 +128,7 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
     if proxies:
         gateway = public.behind(gateway, public.checked_proxies(proxies))
         gateway = replace(gateway, public_scheme=(values.public_url or "").partition(":")[0])
+    gateway = public.trusting(gateway, values.trusted_proxies.split(","))
     profile = Profile(folder, folder, (), None, (), gateway, ours, None, Destination())
     variables = {
         "SAFEROUTE_ENV_FILE": str(environment_file()),

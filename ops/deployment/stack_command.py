@@ -115,7 +115,8 @@ def up(
         str | None,
         _server(
             "Your own proxy serves HTTPS, and its X-Forwarded-For names the client. Give its "
-            "addresses or networks, with commas, unless it runs on this machine.",
+            "addresses or networks, with commas, unless it runs on this machine. With "
+            "--certificate or --acme-email, it connects to this server over HTTPS too.",
             "[ADDRESS]",
         ),
     ] = None,

@@ -6,6 +6,7 @@ to open ports below 1024 if it needs them.
 """
 
 import getpass
+import ipaddress
 import os
 import resource
 import shutil
@@ -69,6 +70,8 @@ class Gateway:
     """The addresses or networks of trusted proxies in front of nginx. For their requests, the
     client's address is taken from X-Forwarded-For.
     """
+    admits_only_proxies: bool = False
+    """Whether to close connections from other machines, because only the proxies serve HTTPS."""
     public_scheme: str | None = None
     """The URL scheme that clients use. Set it if a proxy in front of nginx terminates TLS."""
     status: str | None = None
@@ -180,3 +183,11 @@ def program() -> Path:
     if not found:
         raise OperatorError("nginx is not installed. Install the package nginx.")
     return Path(found)
+
+
+def is_usable_proxy(text: str) -> bool:
+    """Return whether this is an IP address or a network, and not the whole internet."""
+    try:
+        return ipaddress.ip_network(text).prefixlen > 0
+    except ValueError:
+        return False

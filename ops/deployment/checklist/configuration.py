@@ -7,13 +7,14 @@ from common.settings import Settings, environment_file
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, key_ids, own_profile
 from ops.deployment.local import environment
 from ops.people import expiry
+from ops.servers.nginx import is_usable_proxy
 from ops.shared.errors import OperatorError
 
 _PREFIX = "SAFEROUTE_"
 _READ_ELSEWHERE = (
     *("ENV_FILE", "ADMIN_URL", "SERVERS", "SERVER_NAMES", "GATEWAY_HOST", "BACKUP_TO"),
     *("HTTPS", "CERTIFICATE_FOLDER", "FRONT_PROXIES", "ACME_URL", "ACME_EMAIL", "ACME_CA"),
-    *("APPLIED_PROCESSES", "SUGGESTED_CONNECTIONS"),
+    *("APPLIED_PROCESSES", "SUGGESTED_CONNECTIONS", "TLS_PROXIES"),
 )
 """The settings that commands read by themselves, and that are not fields of `Settings`."""
 _OF_TESTS = ("TEST", "SHARED")
@@ -54,10 +55,10 @@ def secrets(values: Settings) -> Verdicts:
         yield "ok", "no setting for development is on"
 
 
-def unknown(_: Settings) -> Verdicts:
-    """Warn about names in the environment and the settings file that nothing reads.
+def unknown(values: Settings) -> Verdicts:
+    """Warn about settings that nothing reads, and about unusable proxies.
 
-    Values are never shown, because a misspelt name may hold a password.
+    Other values are never shown, because a misspelt name may hold a password.
     """
     known = {*(name.upper() for name in Settings.model_fields), *_READ_ELSEWHERE}
     given = {name.upper() for name in (*os.environ, *environment.read(environment_file()))}
@@ -69,6 +70,10 @@ def unknown(_: Settings) -> Verdicts:
         yield "warning", f"{_PREFIX}{name} is not a setting, and is ignored: {advice}"
     if not names:
         yield "ok", f"every {_PREFIX} name is a known setting"
+    for proxy in values.trusted_proxies.split(","):
+        if proxy and not is_usable_proxy(proxy):
+            advice = "list only your proxies' addresses or networks, such as 10.0.0.0/24"
+            yield "warning", f"{_PREFIX}TRUSTED_PROXIES should not have {proxy}: {advice}"
 
 
 def server_settings(_: Settings) -> Verdicts:

@@ -140,6 +140,7 @@ def gateway(inventory: Inventory, place: Place) -> Gateway:
         etc=place.etc,
         certificate=_public_certificate(inventory, own),
         redirect=("0.0.0.0:80",) if inventory.scheme == "https" else (),
+        proxies=inventory.trusted_proxies,
         identity=own,
         process_name=identities.process_name(inventory),
     )

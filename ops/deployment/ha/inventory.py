@@ -20,6 +20,7 @@ from pydantic import (
 from common.settings import Settings
 from common.system.paths import FILES
 from ops.servers.counts import Budget, Counts, fitting
+from ops.servers.nginx import is_usable_proxy
 from ops.servers.processes import Ports, Process, on_ports
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
@@ -75,6 +76,12 @@ def _possible(given: dict[str, int]) -> dict[str, int]:
     return given
 
 
+def _proxy(given: str) -> str:
+    if not is_usable_proxy(given):
+        raise ValueError("write the IP address or network of your proxy, such as 10.0.0.0/24")
+    return given
+
+
 Hosts = Annotated[tuple[Host, ...], BeforeValidator(_named)]
 OwnCounts = Annotated[dict[str, StrictInt], AfterValidator(_possible)]
 
@@ -121,6 +128,8 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     both. If this is unset and `tls` is on, nginx presents the certificate that the cluster's
     private authority issued.
     """
+    trusted_proxies: tuple[Annotated[str, AfterValidator(_proxy)], ...] = ()
+    """The proxies in front of the gateways, whose X-Forwarded-For names the client."""
     memory_gb: float = Field(default=4, ge=2, le=100_000)
     """The memory of the smallest host, for which PostgreSQL and Redis are sized."""
     cores: int = Field(default=2, ge=1)

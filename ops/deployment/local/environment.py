@@ -37,6 +37,7 @@ They are removed from a public server's settings file, together with the setting
 stand-in (mock) AI provider.
 """
 _PASSPHRASE = "SAFEROUTE_BACKUP_PASSPHRASE"  # noqa: S105
+_PROXIES = "SAFEROUTE_TRUSTED_PROXIES"
 _MODELS = "SAFEROUTE_AI_PROVIDER"
 
 
@@ -131,10 +132,13 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
         later[_MODELS] = values.ai_provider or "stand-in"
     if later.get(_MODELS) == "stand-in" and values.ai_url is not None:
         later["SAFEROUTE_AI_URL"] = values.ai_url
+    # The API must trust our nginx, even if the operator has listed only the proxies before that.
+    if (proxies := known.get(_PROXIES)) and "127.0.0.1" not in proxies.split(","):
+        later[_PROXIES] = f"127.0.0.1,{proxies}"
     issuing = {
         "SAFEROUTE_ISSUER": f"http://127.0.0.1:{values.gateway_port}",
         "SAFEROUTE_OUTBOX_DIRECTORY": str(folder / "outbox"),
-        "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
+        _PROXIES: "127.0.0.1",
         "SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(folder / "keys"),
     }
     usual = {**addresses, **passwords, **issuing}

@@ -278,12 +278,15 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
         ours += (playground(values),)
     address = f"{known.get(GATEWAY_HOST, '127.0.0.1')}:{values.gateway_port}"
     gateway = gateway_of(servers, ours, address)
+    listed = tuple(filter(None, values.trusted_proxies.split(",")))
     if site:
         gateway = site.expose(gateway)
     elif is_reached_by_others(values.public_url):
         # The URL is public but our nginx listens only on loopback, so public traffic must arrive
         # through another proxy on this machine. Trust the proxies that the settings list.
-        gateway = replace(gateway, proxies=tuple(filter(None, values.trusted_proxies.split(","))))
+        gateway = replace(gateway, proxies=listed, admits_only_proxies=True)
+    # Every installation lists 127.0.0.1 for nginx itself, so that entry is no sign of a proxy.
+    gateway = public.trusting(gateway, (proxy for proxy in listed if proxy != "127.0.0.1"))
     analysts = analysts_standby(
         Server(servers / "analysts", values.analyst_host[1]), values.database, sizes
     )

@@ -3,13 +3,13 @@
 import ipaddress
 import re
 import socket
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from ops.servers.nginx import Certificate, Gateway
+from ops.servers.nginx import Certificate, Gateway, is_usable_proxy
 from ops.shared.errors import OperatorError
 
 LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory"
@@ -17,6 +17,10 @@ URL = "SAFEROUTE_PUBLIC_URL"
 _HTTPS = "SAFEROUTE_HTTPS"
 _FOLDER = "SAFEROUTE_CERTIFICATE_FOLDER"
 _PROXIES = "SAFEROUTE_FRONT_PROXIES"
+_TLS_PROXIES = "SAFEROUTE_TLS_PROXIES"
+"""The proxies in front of our own certificate. They are saved apart, because a server that has
+changed from a proxy to a certificate still has its former proxies in SAFEROUTE_FRONT_PROXIES.
+"""
 _ACME_URL, _ACME_EMAIL, _ACME_CA = (f"SAFEROUTE_ACME_{name}" for name in ("URL", "EMAIL", "CA"))
 _HOST = re.compile(r"(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*")
 
@@ -65,6 +69,7 @@ class Public:
             gateway,
             listen=_all_interfaces(ports["HTTPS"]),
             plain=gateway.listen,
+            proxies=self.proxies,
             redirect=_all_interfaces(ports["HTTP"]) if "HTTP" in ports else (),
             challenges=gateway.data / "challenges",
             certificate=Certificate(tls / "fullchain.pem", tls / "privkey.pem"),
@@ -78,8 +83,18 @@ def behind(gateway: Gateway, proxies: tuple[str, ...]) -> Gateway:
     return replace(
         gateway,
         proxies=proxies,
+        admits_only_proxies=True,
         listen=gateway.listen if is_local else _all_interfaces(gateway.port),
     )
+
+
+def trusting(gateway: Gateway, listed: Iterable[str]) -> Gateway:
+    """Return a copy of `gateway` that also trusts these entries of SAFEROUTE_TRUSTED_PROXIES.
+
+    An unusable entry must not keep the platform from starting. `saferoute check` names it.
+    """
+    usable = [proxy for proxy in listed if is_usable_proxy(proxy)]
+    return replace(gateway, proxies=tuple(dict.fromkeys((*gateway.proxies, *usable))))
 
 
 def read(known: Mapping[str, str]) -> Public | None:
@@ -88,11 +103,13 @@ def read(known: Mapping[str, str]) -> Public | None:
         return None
     if known[_HTTPS] not in list(Https):
         raise OperatorError(f"{_HTTPS} is {known[_HTTPS]}, but must be one of {', '.join(Https)}.")
+    is_plain = known[_HTTPS] == Https.PROXY
+    proxies = known.get(_PROXIES, "127.0.0.1") if is_plain else known.get(_TLS_PROXIES, "")
     return Public(
         url=checked_url(known.get(URL, "")),
         https=Https(known[_HTTPS]),
         certificate_folder=Path(known[_FOLDER]) if _FOLDER in known else None,
-        proxies=checked_proxies(known.get(_PROXIES, "127.0.0.1")),
+        proxies=checked_proxies(proxies) if proxies or is_plain else (),
         acme_url=known.get(_ACME_URL, LETS_ENCRYPT),
         acme_email=known.get(_ACME_EMAIL),
         acme_ca=known.get(_ACME_CA),
@@ -118,8 +135,8 @@ class Options:
             checked_proxies(self.proxies)
         if len(self._sources()) > 1:
             raise OperatorError(
-                "Use only one of --certificate, --behind-proxy and --acme-..., because each sets "
-                "up HTTPS in a different way."
+                "Use only one of --certificate and --acme-..., because each provides the "
+                "certificate."
             )
         if self.acme_url is not None and not re.fullmatch(r"https://\S+", self.acme_url):
             raise OperatorError(
@@ -131,17 +148,22 @@ class Options:
     def applied(self, known: Mapping[str, str]) -> dict[str, str]:
         """Return a copy of the saved settings (`known`), updated with these options."""
         if self.url is None and _HTTPS not in known:
-            if self._sources():
+            if self._sources() or self.proxies:
                 raise OperatorError(
                     "These options need a public address. Add it, as in --public "
                     "https://walks.example"
                 )
             return dict(known)
+        https = next(iter(self._sources()), known.get(_HTTPS, Https.ACME))
+        # A new list of the proxies in front of our certificate must not switch HTTPS off.
+        if self.proxies and not self._sources() and not known.get(_TLS_PROXIES):
+            https = Https.PROXY
+        proxies_key = _PROXIES if https == Https.PROXY else _TLS_PROXIES
         given = {
             URL: self.url and checked_url(self.url),
-            _HTTPS: next(iter(self._sources()), known.get(_HTTPS, Https.ACME)),
+            _HTTPS: https,
             _FOLDER: self.certificate_folder and self.certificate_folder.absolute(),
-            _PROXIES: self.proxies and ",".join(checked_proxies(self.proxies)),
+            proxies_key: self.proxies and ",".join(checked_proxies(self.proxies)),
             _ACME_URL: self.acme_url,
             _ACME_EMAIL: self.acme_email,
             _ACME_CA: self.acme_ca and self.acme_ca.absolute(),
@@ -152,7 +174,6 @@ class Options:
         given = {
             Https.ACME: self.acme_url or self.acme_email or self.acme_ca,
             Https.CERTIFICATE: self.certificate_folder,
-            Https.PROXY: self.proxies,
         }
         return [source for source, value in given.items() if value]
 

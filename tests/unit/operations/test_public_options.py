@@ -48,7 +48,7 @@ def test_the_public_url_is_normalised() -> None:
     [
         (["--behind-proxy", "proxy.example"], "IP addresses or networks"),
         (["--behind-proxy", "0.0.0.0/0"], "cannot be every address"),
-        (["--behind-proxy", "--certificate", "/nowhere"], "Use only one of"),
+        (["--acme-email", "a@walks.example", "--certificate", "/nowhere"], "Use only one of"),
         (["--certificate", "/nowhere"], "/nowhere/fullchain.pem cannot be read"),
         (["--behind-proxy", "--backup-to", "backups"], "--backup-to takes"),
         (["--behind-proxy", "--backup-to", "ssh://-oX=y@host/a"], "--backup-to takes"),

@@ -22,7 +22,12 @@ PAGES = [
     *sorted(DOCS.rglob("*.md")),
 ]
 MANUAL = [page for page in PAGES if "bench" not in page.parts]
-OTHER_SETTINGS = {"SAFEROUTE_ENV_FILE", "SAFEROUTE_SERVERS", "SAFEROUTE_SHARED"}
+OTHER_SETTINGS = {
+    "SAFEROUTE_TLS_PROXIES",
+    "SAFEROUTE_ENV_FILE",
+    "SAFEROUTE_SERVERS",
+    "SAFEROUTE_SHARED",
+}
 """Environment variables that `ops` or the tests read directly, not through `common.settings`."""
 
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
