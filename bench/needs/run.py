@@ -21,7 +21,7 @@ from bench.report import Result, write_result
 from routing.engine import Engine
 from tests.support.route_engine import by_engine, by_postgresql, known
 
-JUDGED, TIMED, ROUNDS, SEED = 200, 20, 3, 1
+JUDGED, TIMED, TIMED_IN_SQL, ROUNDS, SEED = 200, 20, 5, 3, 1
 NIGHT = "2026-12-25T23:30:00Z"
 _WAYS = """
 select st_x(p), st_y(p)
@@ -114,7 +114,7 @@ def measure(database: psycopg.Connection, engine: Engine | None, city: str) -> I
         return 1000 * (exact_cpu_seconds(database.info.backend_pid) + time.thread_time() - before)
 
     times = defaultdict(list)
-    for trip in islice(trips(database, city), TIMED):
+    for trip in islice(trips(database, city), TIMED if engine else TIMED_IN_SQL):
         if usual := walks(database, engine, trip):
             needs = needs_along(usual[0]["geometry"]["coordinates"])
             calls = {name: trip | more for name, more in needs.items()}

@@ -28,21 +28,25 @@ class StepJudge:
         self._narrow: float | None = None
         self._names: list[str] = []
         shapes: list[Point | LineString] = []
-        roads = []
+        roads, ways = [], []
         for each in osmium.FileProcessor(file).with_locations():
             tags = [f"{key}={value}" for key, value in each.tags if value in _UNFIT.get(key, ())]
             if isinstance(each, osmium.osm.Node) and tags:
                 shapes.append(self._point(each.lon, each.lat))
-                self._names.append(f"node {each.id}: {tags[0]}")
+                is_door = "entrance" in each.tags or each.tags.get("railway") == "subway_entrance"
+                kind = "door" if is_door and "barrier" not in each.tags else "node"
+                self._names.append(f"{kind} {each.id}: {tags[0]}")
             elif isinstance(each, osmium.osm.Way) and "highway" in each.tags:
                 points = [self._point(n.lon, n.lat) for n in each.nodes if n.location.valid()]
                 segments = [LineString(ends) for ends in pairwise(points)]
+                if each.tags.get("area") != "yes":
+                    ways += segments
                 if tags:
                     shapes += segments
                     self._names += [f"way {each.id}: {tags[0]}"] * len(segments)
                 elif re.match(_FOR_CARS, each.tags["highway"]):
                     roads += segments
-        self._barriers, self._roads = STRtree(shapes), STRtree(roads)
+        self._barriers, self._roads, self._ways = STRtree(shapes), STRtree(roads), STRtree(ways)
 
     def barriers_on(self, walk: Sequence[Sequence[float]]) -> set[str]:
         """Name the barriers that a line of (lon, lat) follows or passes through."""
@@ -56,6 +60,10 @@ class StepJudge:
                 # The tags of a crossing's node do not concern somebody who follows the road.
                 on_road = _at(self._roads, before) and _at(self._roads, after)
                 if name.startswith("node") and ("barrier" in name or not on_road):
+                    found.add(name)
+                # Somebody who stays on a square passes the doors on its outline without entering.
+                beside = _at(self._ways, before) | _at(self._ways, after)
+                if name.startswith("door") and beside & _at(self._ways, here):
                     found.add(name)
         return found
 
