@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from itertools import islice
 from typing import Any
 
 import psycopg
@@ -182,7 +183,9 @@ def test_the_engine_finds_the_cheapest_walk(city: psycopg.Connection, aversion: 
 
 def test_walks_pass_the_requested_places(city: psycopg.Connection) -> None:
     engine = known(city)
-    first, second, third, *_ = trips(city, 3)
+    # The made-up one-way streets trap a walker at some corners.
+    walkable = (trip for trip in trips(city, 3) if by_engine(city, engine, trip))
+    first, second, third = islice(walkable, 3)
     via = [[trip["to_lon"], trip["to_lat"]] for trip in (second, third)]
     wish = first | {"via": json.dumps(via), "aversions": [3]}
     assert by_engine(city, engine, wish | {"via": via}) == by_postgresql(city, wish)
