@@ -6,7 +6,7 @@ rows. If a request uses none of those options, the function's JSON is passed thr
 """
 
 from api.schemas.answers import COMPONENTS, SUBJECTS
-from api.schemas.shapes import SCHEMAS, SPAN
+from api.schemas.shapes import SCHEMAS
 from api.schemas.types import Schema
 
 PAGE_ARGUMENTS = frozenset({"before", "limit"})
@@ -41,6 +41,5 @@ def _sql_type(schema: Schema) -> str:
     kind = schema.get("type", "")
     if isinstance(kind, list):  # A nullable type is written [type, "null"].
         kind = kind[0]
-    if schema.get("description") == SPAN["description"]:
-        return "interval"
-    return _FORMATS.get(schema.get("format", "")) or _TYPES.get(kind, "jsonb")
+    named = schema.get("x-sql-type") or _FORMATS.get(schema.get("format", ""))
+    return named or _TYPES.get(kind, "jsonb")

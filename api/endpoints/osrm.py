@@ -20,6 +20,7 @@ from api.callers.admission import Admission
 from api.catalogue.cache import Catalogue
 from api.rpc.call import Dispatcher
 from api.rpc.route_engine import OSRM_PATH
+from api.schemas.osrm_answers import RESPONSE_FIELDS, WALK_FIELDS
 from api.shared.caller import Caller
 from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError
 
@@ -62,12 +63,6 @@ _PAIR = re.compile(f"({_NUMBER}),({_NUMBER})")
 _CIRCLE = re.compile(f"(?P<lon>{_NUMBER}),(?P<lat>{_NUMBER}),(?P<radius_m>{_NUMBER})")
 _POLYLINE = re.compile(r"polyline(6?)\(((?:[_-~]{0,6}[?-^])*)\)")
 _POLYLINE_NUMBER = re.compile(r"[_-~]*[?-^]")
-_RESPONSE_FIELDS = ("city", "local_time", "is_dark", "data_until", "notice", "much_safer_walk")
-_WALK_FIELDS = (
-    *("label", "warning", "risk", "exposure", "covered_share"),
-    *("isolated_m", "isolated_stretches", "fast_road_m", "unmarked_crossings"),
-    *("step_free_unknown_m", "keep_away_m"),
-)
 
 
 class Osrm:
@@ -125,10 +120,10 @@ class Osrm:
                     "NoSegment", f"No walkable way within the radius of position {number}."
                 )
         routes = [
-            walk["guidance"] | {name: walk[name] for name in _WALK_FIELDS}
+            walk["guidance"] | {name: walk[name] for name in WALK_FIELDS}
             for walk in (feature["properties"] for feature in walks["features"])
         ]
-        answer = {"code": "Ok", "routes": routes} | {name: walks[name] for name in _RESPONSE_FIELDS}
+        answer = {"code": "Ok", "routes": routes} | {name: walks[name] for name in RESPONSE_FIELDS}
         return answer if skips_waypoints else answer | {"waypoints": walks["waypoints"]}
 
 

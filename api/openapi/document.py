@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from api.catalogue.lists import columns_of
+from api.openapi.portable import portable, portable_paths
 from api.schemas.answers import ARGUMENTS, COMPONENTS, ERRORS, PATHS, SUBJECTS
 from api.schemas.functions import Column, Described, Parameter
 from api.schemas.shapes import SCHEMAS
@@ -66,9 +67,9 @@ def document(
         "servers": [{"url": url}],
         "security": [{}, *_SECURITY],
         "tags": [{"name": heading} for heading in headings if heading in tags],
-        "paths": paths,
+        "paths": portable_paths(paths),
         "components": {
-            "schemas": used_schemas(paths),
+            "schemas": {name: portable(one) for name, one in used_schemas(paths).items()},
             "responses": {
                 "Error": {
                     "description": "The request was rejected or failed.",

@@ -85,7 +85,12 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     },
     "route_safety": {"route": _ROUTE, **_PACE},
     "safe_routes": {
-        "aversions": {**list_of(NUMBER), "maxItems": 5},
+        "aversions": {
+            **list_of(NUMBER),
+            "minItems": 1,
+            "maxItems": 5,
+            "description": "A list of 1 to 5 numbers.",
+        },
         "via": {**list_of(_POSITION), "maxItems": 8},
         "avoid": {**list_of(TEXT), "maxItems": 20},
         **_NEEDS,

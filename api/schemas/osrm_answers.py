@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from api.schemas import route_answers
+from api.schemas.operations import in_path
 from api.schemas.shapes import (
     FLAG,
     METRES,
@@ -70,9 +72,16 @@ _OPTIONS: dict[str, Schema] = {
 }
 _PROFILES = ("safest", "balanced", "shortest")
 
-
-def _in_path(name: str, schema: Schema) -> dict[str, Any]:
-    return {"name": name, "in": "path", "required": True, "schema": schema}
+# `/route/v1` adds these fields of `safe_routes` to OSRM's.
+RESPONSE_FIELDS = ("city", "local_time", "is_dark", "data_until", "notice", "much_safer_walk")
+WALK_FIELDS = (
+    *("label", "warning", "risk", "exposure", "covered_share"),
+    *("isolated_m", "isolated_stretches", "fast_road_m", "unmarked_crossings"),
+    *("step_free_unknown_m", "keep_away_m"),
+)
+_ROUTES = route_answers.COMPONENTS["Routes"]["properties"]
+_FIGURES = route_answers.COMPONENTS["Route"]["properties"]["properties"]["properties"]
+_WALK = {"allOf": [ref("OsrmRoute"), record(**{name: _FIGURES[name] for name in WALK_FIELDS})]}
 
 
 def _response(description: str, schema: Schema) -> dict[str, Any]:
@@ -101,8 +110,8 @@ PATHS: dict[str, dict[str, Any]] = {
             "tags": ["Routes and risk"],
             "summary": "Return walks with turn-by-turn guidance, as OSRM's route service does.",
             "parameters": [
-                _in_path("profile", one_of(*_PROFILES, "foot", "walking")),
-                _in_path("coordinates", {**TEXT, "examples": ["-1.991,51.213;-1.972,51.226"]}),
+                in_path("profile", one_of(*_PROFILES, "foot", "walking")),
+                in_path("coordinates", {**TEXT, "examples": ["-1.991,51.213;-1.972,51.226"]}),
                 *(
                     {"name": name, "in": "query", "schema": schema}
                     for name, schema in (
@@ -122,9 +131,9 @@ PATHS: dict[str, dict[str, Any]] = {
                 "200": _response(
                     "The walk of the profile, then its alternatives.",
                     with_more(
-                        record(code={"const": "Ok"}, routes=list_of(ref("OsrmRoute"))),
+                        record(code={"const": "Ok"}, routes=list_of(_WALK)),
                         waypoints=list_of(ref("OsrmWaypoint")),
-                        notice=nullable(TEXT),
+                        **{name: _ROUTES[name] for name in RESPONSE_FIELDS},
                     ),
                 ),
                 "400": _response("One of OSRM's errors.", record(code=TEXT, message=TEXT)),

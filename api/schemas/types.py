@@ -21,7 +21,11 @@ _TYPES: dict[str, Schema] = {
     "uuid": {"type": "string", "format": "uuid"},
     "date": {"type": "string", "format": "date"},
     "timestamp with time zone": {"type": "string", "format": "date-time"},
-    "interval": {"type": "string", "description": "A time span, as `8 hours` or `PT8H`."},
+    "interval": {
+        "type": "string",
+        "x-sql-type": "interval",
+        "description": "A time span, as `8 hours` or `PT8H`.",
+    },
     "json": {},
     "jsonb": {},
 }

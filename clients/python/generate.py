@@ -39,7 +39,8 @@ def _json_schema(part: dict[str, Any]) -> Any:
 
 def files() -> dict[Path, str]:
     """Return the text of each generated file."""
-    document = json.loads(DOCUMENT.read_text())
+    # Undo api/openapi/portable.py, because Python can express the exact types.
+    document = json.loads(DOCUMENT.read_text(), object_hook=lambda part: part.get("x-exact", part))
     schemas, stub = document["components"]["schemas"], _STUB
     for path, item in document["paths"].items():
         name = path.rpartition("/")[2]

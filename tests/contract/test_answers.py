@@ -58,11 +58,12 @@ def answers(client: httpx.Client, city_database: psycopg.Connection, standby: Pr
 class Description:
     """The response schemas of the OpenAPI document, for walkers and operators together."""
 
-    def __init__(self, client: httpx.Client) -> None:
+    def __init__(self, client: httpx.Client, *, is_exact: bool = True) -> None:
+        hook = (lambda part: part.get("x-exact", part)) if is_exact else None
         self.schemas: dict[str, Any] = {}
         self.answers: dict[str, Any] = {}
         for headers in (PERSON, bearer("web_operator")):
-            told = client.get("/", headers=headers).json()
+            told = client.get("/", headers=headers).json(object_hook=hook)
             self.schemas |= told["components"]["schemas"]
             for path, ways in told["paths"].items():
                 success = path.startswith("/rpc/") and ways["post"]["responses"].get("200")
@@ -159,7 +160,11 @@ def test_every_function_is_described_and_called(
     assert {name for name, is_void in rows if not is_void} == description.answers.keys()
 
 
-def test_responses_match_their_schemas(description: Description, answers: Answers) -> None:
+@pytest.mark.parametrize("is_exact", [True, False])
+def test_responses_match_their_schemas(
+    client: httpx.Client, answers: Answers, is_exact: bool
+) -> None:
+    description = Description(client, is_exact=is_exact)
     wrong = []
     for name, found in answers.items():
         if name not in description.answers:

@@ -17,7 +17,7 @@ ARGUMENTS = [
     if path.startswith("/rpc/") and (body := item["post"].get("requestBody"))
     for name, schema in body["content"]["application/json"]["schema"]["properties"].items()
 ]
-SPANS = [each[:2] for each in ARGUMENTS if "time span" in each[2].get("description", "")]
+SPANS = [each[:2] for each in ARGUMENTS if each[2].get("x-sql-type") == "interval"]
 
 
 @pytest.mark.parametrize(("function", "name"), SPANS)
