@@ -16,6 +16,8 @@ ARG PIP_CERT=/etc/ssl/certs/ca-certificates.crt
 COPY requirements/serving.lock requirements/
 RUN python3 -m venv .venv && .venv/bin/pip install --quiet --no-cache-dir -r requirements/serving.lock
 COPY . .
+# The next step also downloads the browser libraries, by default from npm's own registry.
+ARG NPM_CONFIG_REGISTRY
 RUN .venv/bin/pip install --quiet --no-cache-dir --no-deps --editable . \
     && .venv/bin/python -m compileall -q api common ops routing worker
 

@@ -83,7 +83,7 @@ def create_app(settings: Settings, backend: Backend, events: Events) -> Starlett
         *TelegramCallbacks(settings, servers, catalogue).routes(),
         *GatewayCallbacks(settings, servers, catalogue).routes(),
         Reports(admission, dispatcher, servers).route(),
-        Description(servers, catalogue, admission).route(),
+        *Description(servers, catalogue, admission).routes(),
         *page(),
         OutsideRoutes(catalogue, admission, dispatcher, outside).route(),
         Osrm(catalogue, admission, dispatcher).route(),

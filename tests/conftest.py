@@ -32,6 +32,7 @@ import uvloop
 from pytest_postgresql import factories
 from pytest_postgresql.executors import NoopExecutor
 
+from common import browser_libraries
 from ops.loading.crimes import loading as crime_import
 from ops.loading.streets import command as osm
 from ops.loading.tag_rules import Rules, read_rules
@@ -145,6 +146,7 @@ def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(domains)
     if not hasattr(config, "workerinput"):
         end_killed_runs()
+        browser_libraries.fetch()
         # OpenBLAS would stop and restart its threads at every fork, and they spin while they wait.
         os.environ["OPENBLAS_NUM_THREADS"] = "1"
         room = min(shutil.disk_usage(MEMORY).free, psutil.virtual_memory().available)

@@ -1,6 +1,6 @@
-"""`/`: the OpenAPI document for the caller's role.
+"""The OpenAPI document: at `/` for the caller's role, and at `/docs/openapi.json` for the page.
 
-Browsers are redirected to the web console at `/walk`.
+At `/`, browsers are redirected to the web console at `/walk`.
 """
 
 from importlib.metadata import version
@@ -12,9 +12,12 @@ from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
 from api.callers.admission import Admission
+from api.callers.signing import ROLE as SIGNED_IN_ROLE
+from api.callers.tokens import ANONYMOUS_ROLE
 from api.catalogue.cache import Catalogue, Contents
 from api.database.servers import Servers
 from api.http.caching import is_known, tag_of
+from api.openapi import examples
 from api.openapi.document import document
 from api.schemas.functions import QUERY, described
 from api.shared.errors import RequestError
@@ -33,7 +36,7 @@ class _CachedDocument(NamedTuple):
 
 
 class Description:
-    """The route that serves the OpenAPI document."""
+    """The routes that serve the OpenAPI document."""
 
     def __init__(self, servers: Servers, catalogue: Catalogue, admission: Admission) -> None:
         self._servers = servers
@@ -41,8 +44,19 @@ class Description:
         self._admission = admission
         self._cache: dict[tuple[str, str], _CachedDocument] = {}
 
-    def route(self) -> Route:
-        return Route("/", self._answer, methods=["GET"])
+    def routes(self) -> list[Route]:
+        return [Route("/", self._answer), Route("/docs/openapi.json", self._for_page)]
+
+    async def _for_page(self, request: Request) -> Response:
+        """Describe the caller's endpoints, or without a token those of a signed-in person."""
+        caller, admitted = await self._admission.let_in(request, "reads")
+        role = SIGNED_IN_ROLE if caller.role == ANONYMOUS_ROLE else caller.role
+        own, public = await self._description(role), await self._description(ANONYMOUS_ROLE)
+        body = examples.filled(examples.for_page(own.body, public.body))
+        headers = {"cache-control": "no-store", "x-content-type-options": "nosniff"}
+        response = Response(body, 200, headers, "application/json")
+        response.raw_headers.extend(admitted)
+        return response
 
     async def _answer(self, request: Request) -> Response:
         accept = request.headers.get("accept", "*/*")

@@ -12,6 +12,7 @@ import typer
 from rich.console import Console
 from typer.core import TyperCommand
 
+from common import browser_libraries
 from common.settings import environment_file, settings
 from common.system.paths import FILES, IS_CLONE
 from ops.database.backups import archiving, beside, pgbackrest
@@ -164,9 +165,10 @@ def up(
         site, full_size, analysts, backup_to, s3_endpoint, s3_region, backup_ssh_key, from_backup
     )
     _select_platform(changes=True, makes_server=chosen.makes_server)
-    # Install missing Debian packages, except in a Git clone, where the Makefile does that.
-    if not IS_CLONE and not (service.is_meant() and os.geteuid()):
-        _add_debian_packages("server" if chosen.makes_server else "run")
+    if not (service.is_meant() and os.geteuid()):
+        if not IS_CLONE:  # In a Git clone, the Makefile installs them.
+            _add_debian_packages("server" if chosen.makes_server else "run")
+        browser_libraries.fetch()
     if service.is_meant() and os.geteuid() == 0:
         if backup_to and backup_to.startswith("/"):
             service.refuse_hidden(Path(backup_to))

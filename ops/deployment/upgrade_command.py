@@ -9,6 +9,7 @@ from typing import Annotated
 import psycopg
 import typer
 
+from common import browser_libraries
 from common.settings import settings
 from ops.database.schema import migrations
 from ops.database.schema import upgrade as schema
@@ -44,6 +45,7 @@ def upgrade(
         _show(steps)
         _show_effects(kind)
         return
+    browser_libraries.fetch()
     for number, step in enumerate(steps, 1):
         if not step.is_manual:
             _run(number, step)

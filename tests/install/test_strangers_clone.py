@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import sys
 
+from common.browser_libraries import VENDOR
 from common.system.paths import REPOSITORY
 from tests.support.source_files import source_files
 
@@ -23,6 +24,8 @@ def test_a_shallow_clone_without_the_data_files_skips_every_test_that_needs_them
         shutil.copy(REPOSITORY / name, tmp_path / "origin" / name)
     environment = {"PATH": os.environ["PATH"], "CI": "true"}
     subprocess.run(["sh", "-ec", CLONE], cwd=tmp_path / "origin", env=environment, check=True)
+    # Copy the browser libraries, which pytest would otherwise download again.
+    shutil.copytree(VENDOR, tmp_path / "clone" / "web" / "vendor", dirs_exist_ok=True)
     options = ["--assert=plain", f"--basetemp={tmp_path / 'run'}", "--tb=line", "-q"]
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "-m", "outside and not machines", *options],

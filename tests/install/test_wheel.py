@@ -4,6 +4,7 @@ All other tests use an editable install, which finds files that the wheel lacks.
 """
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -19,6 +20,7 @@ import pytest
 from common.system.paths import REPOSITORY
 from tests.install.conftest import Provider
 from tests.support import named_town
+from tests.support.npm_registry import npm_registry
 from tests.support.ports import free_port
 from tests.support.postgres import RUN_FOLDER
 from tests.support.shadowing import write_shadowing_packages
@@ -31,6 +33,12 @@ DATA = (
     *("sql/*.sql", "migrations/*.sql", "languages/*", "web/*"),
     *("deploy/*", "docs/*", "requirements/*.lock"),
 )
+DOWNLOADED = {
+    "maplibre-gl": "maplibre-gl.mjs maplibre-gl-worker.mjs maplibre-gl.css LICENSE.txt"
+    " integrity.txt",
+    "uqr": "uqr.mjs LICENSE integrity.txt",
+    "scalar": "failure.txt",
+}
 LEFTOVERS = (
     "node_modules/left/over.py",
     "web/lint/node_modules/left/over.js",
@@ -55,7 +63,7 @@ def sources() -> list[str]:
 
 @pytest.fixture(scope="module")
 def wheel(sources: list[str], tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Build the wheel without a network.
+    """Build the wheel with a registry on this machine, which lacks the viewer.
 
     It is built from a copy, because setuptools would add whatever an earlier build has left in the
     checkout's `build` and `*.egg-info` folders.
@@ -69,7 +77,11 @@ def wheel(sources: list[str], tmp_path_factory: pytest.TempPathFactory) -> Path:
         (clone / name).touch()
     folder = tmp_path_factory.mktemp("wheel")
     offline = ("--no-deps", "--no-index", "--no-build-isolation", "--check-build-dependencies")
-    run(*PIP, "wheel", *offline, clone, cwd=folder)
+    with npm_registry() as registry:
+        registry.publish("1.0.0", clone / "web" / "vendor")
+        del registry.responses["/npm/@scalar/api-reference/-/api-reference-1.0.0.tgz"]
+        settings = {"npm_config_registry": registry.url, "npm_config_userconfig": os.devnull}
+        run(*PIP, "wheel", *offline, clone, cwd=folder, env=os.environ | settings)
     shutil.rmtree(clone)
     (built,) = folder.glob("*.whl")
     return built
@@ -95,6 +107,11 @@ def test_the_wheel_has_all_code_and_data_and_nothing_else(wheel: Path, sources: 
         *matching(*PACKAGES),
         *(name.removeprefix("clients/python/") for name in matching(CLIENT)),
         *(f"saferoute_files/{name}" for name in matching(*DATA)),
+        *(
+            f"saferoute_files/web/vendor/{folder}/{name}"
+            for folder, names in DOWNLOADED.items()
+            for name in names.split()
+        ),
     }
     with ZipFile(wheel) as archive:
         assert {name for name in archive.namelist() if ".dist-info/" not in name} == expected
@@ -139,6 +156,13 @@ def test_the_installed_wheel_plans_a_walk(wheel: Path, provider: Provider, tmp_p
                 607, 0.05
             )
             assert httpx.get(f"{url}/walk").is_success
+            assert httpx.get(f"{url}/web/0/vendor/maplibre-gl/maplibre-gl.mjs").text == "1.0.0"
+            assert "has not downloaded the viewer" in httpx.get(f"{url}/docs").text
             assert "Run the platform" in httpx.get(f"{url}/manual/").text
         finally:
             api.kill()
+
+    checked = subprocess.run(
+        [saferoute, "check"], cwd=tmp_path, env=environment, capture_output=True, text=True
+    )
+    assert re.search("api-reference is missing.* status 404", " ".join(checked.stdout.split()))

@@ -21,7 +21,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, Response
 from starlette.routing import Route
 
-from api.endpoints.pages.files import FOLDER, WebFiles
+from api.endpoints.pages.files import FOLDER, WebFiles, web_files
 from common import languages
 
 NAMES = ("contact", "alert", "watch", "check-in")
@@ -54,7 +54,7 @@ def pages(
         style = urlsplit(map_style_url)
         origins = [f"{style.scheme}://{style.netloc}", *map_style_origins.replace(",", " ").split()]
         outside = "".join(f" {origin}" for origin in origins)
-    files = WebFiles()
+    files = web_files()
     templates = Environment(
         loader=FileSystemLoader(FOLDER), autoescape=True, undefined=StrictUndefined
     )

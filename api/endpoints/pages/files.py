@@ -1,4 +1,4 @@
-"""Serve the scripts, styles and map library of `web/` under `/web/...`.
+"""Serve the scripts, styles and libraries of `web/` under `/web/...`.
 
 Their URLs contain a version that changes whenever any file changes, so browsers can cache them
 forever and never mix two releases. During an upgrade, a request may name a version that this
@@ -29,7 +29,7 @@ TYPES = {
     ".svg": "image/svg+xml",
     ".webmanifest": "application/manifest+json",
 }
-_NOT_SERVED = {"manual", "node_modules", "playground"}
+_NOT_SERVED = {"api-page", "manual", "node_modules", "playground"}
 CACHE_FOREVER = "public, max-age=31536000, immutable"
 
 
@@ -87,3 +87,9 @@ class WebFiles:
             await asyncio.to_thread(self._compress, name) if accepts_gzip else self._files[name]
         )
         return Response(content, headers=headers, media_type=TYPES[Path(name).suffix])
+
+
+@cache
+def web_files() -> WebFiles:
+    """Return the process's only copy of the files."""
+    return WebFiles()

@@ -13,6 +13,7 @@ from ops.deployment.checklist import (
     configuration,
     counters,
     operation,
+    pages,
     providers,
     site,
 )
@@ -48,6 +49,7 @@ def findings() -> list[Finding]:
                 "crime data": cities.crime_data,
                 "maps": cities.maps,
                 "emergency": cities.emergency_numbers,
+                "pages": pages.libraries,
             }
         ),
         "pg_dump": checks.pg_dump,

@@ -145,6 +145,8 @@ class Profile:
             path for name in (package, "common") for path in REPOSITORY.glob(f"{name}/**/*.py")
         )
         sources += sorted(FILES.glob("languages/*/*.toml"))
+        if package == "api":  # It reads the browser libraries only when it starts.
+            sources += sorted(FILES.glob("web/vendor/*/integrity.txt"))
         others = [FILES / "requirements" / "runtime.lock", self.folder / "saferoute.env"]
         return _digest(*(path.read_bytes() for path in [*sources, *others] if path.exists()))
 

@@ -138,7 +138,7 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     """Use only the keyboard, in a browser without WebGL."""
     await page.add_init_script(WITHOUT_WEBGL)
     await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
-    await expect(page.get_by_text("This browser can’t draw the map.")).to_be_visible()
+    await expect(page.get_by_text("The map can’t be shown.")).to_be_visible()
     await expect(page.get_by_role("radio").first).to_be_visible()
     await page.get_by_role("radio").first.press("Space")
     await expect(page.locator("#facts")).to_contain_text("High crime along")

@@ -1,17 +1,49 @@
 """`/docs` shows the API's reference as a page from which functions can be called."""
 
-from playwright.async_api import Page, expect
+from uuid import uuid4
+
+from playwright.async_api import Page, Response, expect
 
 from tests.support.served_town import Town
+from tests.support.serving import bearer
+
+RECORD_BLOCKED = """
+window.blocked = [];
+addEventListener("securitypolicyviolation", (event) => blocked.push(event.blockedURI));
+"""
 
 
-async def test_a_function_is_found_and_called(town: Town, page: Page) -> None:
+async def send_first_example(page: Page) -> Response:
+    await page.get_by_role("button", name="Test Request").first.click()
+    async with page.expect_response("**/rpc/*") as sent:
+        await page.get_by_role("dialog").get_by_role("button", name="Send").first.click()
+    return await sent.value
+
+
+async def test_a_visitor_asks_for_a_walk_in_two_clicks(town: Town, page: Page) -> None:
+    await page.add_init_script(RECORD_BLOCKED)
     await page.goto(f"{town.api.url}/docs")
-    await page.get_by_label("Find").fill("street nearest to a position")
-    found = page.locator("details:visible")
-    await expect(found).to_have_count(1)
-    await found.locator("summary").click()
-    await expect(found).to_contain_text("city_mean_risk: number or null")
-    await found.get_by_label("Arguments as JSON").fill('{"lon": 0, "lat": 0}')
-    await found.get_by_role("button", name="Call it").click()
-    await expect(found.locator("pre").last).to_contain_text('"code": "SR01')
+    for name in ("start_journey", "watch_journey", "raise_sos"):
+        await expect(page.locator("body")).to_contain_text(name)
+    response = await send_first_example(page)
+    assert response.url == town.api.rpc("safe_routes")
+    assert "authorization" not in response.request.headers
+    trip = {"from_lon": -1.991, "from_lat": 51.213, "to_lon": -1.972, "to_lat": 51.226}
+    assert response.request.post_data_json == trip
+    # This town is not the demo city, in which test_examples.py tries the examples.
+    await expect(page.get_by_role("dialog")).to_contain_text("SR01")
+    assert [url for url in await page.evaluate("blocked") if "//" in url] == []
+
+
+async def test_a_token_is_checked_and_then_sent(town: Town, page: Page) -> None:
+    await page.goto(f"{town.api.url}/docs")
+    await expect(page.locator("body")).to_contain_text("raise_sos")
+    field, trouble = page.get_by_label("Access token", exact=True), page.locator("#trouble")
+    await field.fill("mistyped")
+    await field.press("Enter")
+    await expect(trouble).to_contain_text("Could not load the endpoints")
+    header = bearer(sub=str(uuid4()))["Authorization"]
+    await field.fill(header)
+    await field.press("Enter")
+    await expect(trouble).to_be_hidden()
+    assert (await send_first_example(page)).request.headers["authorization"] == header
