@@ -35,7 +35,13 @@ SCENES = {
     **BARRIERS,
     "plain": [ROUND, (PATH, ACROSS), (SHOP, [(305, 10)])],
     "closes": [ROUND, (f"{PATH}|opening_hours=09:00-12:10", ACROSS)],
-    "dead end": [(PATH, ACROSS), BEYOND],
+    "dead end": [(PATH, ACROSS), BEYOND, (SHOP, [(-100, 10)])],
+    "two doors": [
+        ROUND,
+        ("building=yes", [(5, 100), (295, 100), (295, 200), (5, 200), (5, 100)]),
+        ("entrance=main", [(5, 100)]),
+        ("entrance=yes", [(295, 200)]),
+    ],
     "only steps": [(STEPS, ACROSS), BEYOND],
     "steps or private": [(STEPS, ACROSS), (f"{STREET}|access=private", ROUND[1]), BEYOND],
     "terrace": [(STREET, ACROSS), (STEPS, [(150, 0), (150, 10)]), (PATH, [(150, 10), (150, 200)])],
@@ -205,6 +211,20 @@ def test_she_is_told_if_the_only_way_out_passes_the_place(walk: Any) -> None:
     found = walk(trip("dead end", (190, 0), (-10, 0)), **away("dead end"))
     assert "approaches_keep_away" in found["cautions"]
     assert "even nearer" in found["warning"]
+
+
+@pytest.mark.parametrize("ends", [((150, 150), (100, 300)), ((100, 300), (150, 150))])
+def test_she_takes_a_door_outside_the_circle(walk: Any, ends: Any) -> None:
+    assert walk(trip("two doors", *ends), **away("two doors", (-10, 100)))["keep_away_m"] == 0
+
+
+def test_help_is_offered_with_a_warning_if_a_circle_shuts_her_in(
+    shared_db: Any, engine: Engine
+) -> None:
+    asked = spot("dead end", (390, 0)) | away("dead end") | {"at": NOON}
+    answer = by_postgresql(shared_db, asked, "help_nearby")
+    assert by_engine(shared_db, engine, asked, "help") == answer
+    assert "approaches_keep_away" in answer["places"][0]["walk"]["properties"]["cautions"]
 
 
 def test_a_place_off_the_map_is_reported(walk: Any) -> None:

@@ -23,7 +23,8 @@ begin
     perform core.snap_position(v_city, p_position);
     v_facts := core.city_facts(v_city);
     v_local := p_at at time zone v_city.time_zone;
-    foreach v_place in array coalesce(p_places, core.help_places(v_city, p_position, p_at, p_needs)) loop
+    p_places := coalesce(p_places, core.help_places(v_city, p_position, p_at, p_needs));
+    foreach v_place in array p_places loop
         v_n := v_n + 1;
         exit when cardinality(v_places) = 6;
         begin
@@ -61,6 +62,11 @@ begin
             'walk', v_walk
         );
     end loop;
+    -- A walk with a warning is better than no help, if a circle covers her only way out.
+    if cardinality(v_places) = 0 and core.widened_to(p_needs.keep_away, p_position) is not null then
+        p_needs.keep_away := core.widened_to(p_needs.keep_away, p_position);
+        return core.help_nearby(p_position, p_at, p_needs, p_places);
+    end if;
     return json_build_object(
         'city', v_city.name,
         'local_time', to_char(v_local, 'YYYY-MM-DD"T"HH24:MI'),

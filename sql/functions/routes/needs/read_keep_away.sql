@@ -21,7 +21,7 @@ begin
         v_place := v_places -> (v_n - 1);
         if (case when v_place @? v_valid then v_place - '{lon,lat,radius_m}'::text[] end) is distinct from '{}' then
             perform core.fail_on_argument('SR018', format(
-                'Place %s of keep_away must have three numbers: lon (-180 to 180), lat (-90 to 90) '
+                'Place %s of keep_away must have three numbers and nothing else: lon (-180 to 180), lat (-90 to 90) '
                 'and radius_m (10 to 1000).', v_n), 'keep_away');
         end if;
         v_circles[v_n] := circle(

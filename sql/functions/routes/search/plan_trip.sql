@@ -23,7 +23,7 @@ begin
             st_transform(p_stops[1], p_city.utm_srid)::point <-> st_transform(p_stops[v_last], p_city.utm_srid)::point,
             p_needs.speed_mps)) as w;
     end if;
-    v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_month, v_minutes);
+    v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_month, v_minutes, p_needs.keep_away);
     v_trip.city_id := p_city.city_id;
     v_trip.to_city_id := p_to_city.city_id;
     v_trip.depart_at := p_depart_at;

@@ -1,6 +1,7 @@
 create or replace function core.best_door(
     p_city core.cities, p_position geometry, p_other_end geometry, p_doors geometry, p_all_doors geometry, p_street text,
     p_building geometry, p_is_place boolean, p_component integer, p_month integer, p_minutes int4multirange,
+    p_keep_away circle[],
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
@@ -17,6 +18,7 @@ declare
     v_way record;
     v_edge record;
     v_is_closed boolean;
+    v_is_nearer boolean := false;
     v_score_m float8;
     v_best_m float8 := 'infinity';
 begin
@@ -31,13 +33,14 @@ begin
     end if;
     foreach v_doors in array array[p_doors, p_all_doors] loop
         for v_door in
-            select d.geom, core.metres_apart(v_other_end, d.geom) + v_indoors * core.metres_apart(p_position, d.geom) as metres
+            select d.geom, core.metres_apart(v_other_end, d.geom) + v_indoors * core.metres_apart(p_position, d.geom) as metres,
+                case when p_keep_away is null then 0 else core.metres_nearer(p_keep_away, p_position, d.geom) end as nearer_m
             from st_dump(v_doors) as d
-            order by 2
+            order by nearer_m, metres
             limit 4
         loop
             v_way := core.door_street(p_city, v_door.geom, p_street, p_building, p_component, p_month, p_minutes);
-            v_score_m := v_way.distance_m + v_door.metres / greatest(v_indoors, 1);
+            v_score_m := v_way.distance_m + v_door.metres / greatest(v_indoors, 1) + 100 * v_door.nearer_m;
             v_is_closed := false;
             if v_has_choice or p_month is not null and v_way.distance_m < 1 then
                 select
@@ -56,6 +59,7 @@ begin
             end if;
             if v_score_m < v_best_m then
                 v_best_m := v_score_m;
+                v_is_nearer := v_door.nearer_m > 0;
                 edge_id := v_way.edge_id;
                 fraction := v_way.fraction;
                 distance_m := v_way.distance_m;
@@ -64,12 +68,12 @@ begin
                 obstacle := case when v_is_closed then 'closed' else v_way.obstacle end;
             end if;
         end loop;
-        exit when obstacle is distinct from 'closed';
+        exit when obstacle is distinct from 'closed' and not v_is_nearer;
     end loop;
 end
 $$;
 
-comment on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange) is
-'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. p_doors to p_is_place are those of core.way_in. A side door counts only if the main ones are closed. If all are, obstacle is ''closed''.';
-grant execute on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange)
+comment on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange, circle[]) is
+'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. p_doors to p_is_place are those of core.way_in. A side door counts only if the main ones are closed, or lead towards a place to keep away from. If all are closed, obstacle is ''closed''.';
+grant execute on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange, circle[])
 to saferoute_api;

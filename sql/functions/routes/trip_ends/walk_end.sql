@@ -1,7 +1,7 @@
 create or replace function core.walk_end(
     p_city core.cities, p_position geometry, p_is_start boolean,
     p_component integer default null, p_month integer default null, p_minutes int4multirange default null,
-    p_other_end geometry default null,
+    p_other_end geometry default null, p_keep_away circle[] default null,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out gap_m float8, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
@@ -28,7 +28,7 @@ begin
     if v_uses_way_in and v_in.doors is not null then
         v_way := core.best_door(
             p_city, p_position, p_other_end, v_in.doors, v_in.all_doors, v_in.street, v_in.building, v_in.is_place,
-            p_component, p_month, p_minutes);
+            p_component, p_month, p_minutes, p_keep_away);
         gap_m := v_way.distance_m;
         distance_m := st_distance(v_way.at_m, st_transform(p_position, p_city.utm_srid));
     end if;
@@ -70,7 +70,7 @@ begin
             end if;
         end if;
         if v_wall is not null then
-            v_house := core.walk_end(p_city, v_wall, false, p_component, p_month, p_minutes, p_other_end);
+            v_house := core.walk_end(p_city, v_wall, false, p_component, p_month, p_minutes, p_other_end, p_keep_away);
             if v_house.edge_id is not null then
                 edge_id := v_house.edge_id;
                 fraction := v_house.fraction;
@@ -91,6 +91,6 @@ begin
 end
 $$;
 
-comment on function core.walk_end(core.cities, geometry, boolean, integer, integer, int4multirange, geometry) is
-'Find where a walk from or to a position (EPSG:4326) meets the streets: at the entrance of its core.way_in, or else on the street of its address, or else on the nearest way that no barrier separates from it. distance_m is measured from the position, and gap_m from the chosen door if there is one. p_other_end helps to choose among doors. obstacle is the kind of a barrier that remains in between, or ''closed'' for a closed door or gate. See core.nearest_street for the other arguments and results.';
-grant execute on function core.walk_end(core.cities, geometry, boolean, integer, integer, int4multirange, geometry) to saferoute_api;
+comment on function core.walk_end(core.cities, geometry, boolean, integer, integer, int4multirange, geometry, circle[]) is
+'Find where a walk from or to a position (EPSG:4326) meets the streets: at the entrance of its core.way_in, or else on the street of its address, or else on the nearest way that no barrier separates from it. distance_m is measured from the position, and gap_m from the chosen door if there is one. p_other_end and p_keep_away help to choose among doors. obstacle is the kind of a barrier that remains in between, or ''closed'' for a closed door or gate. See core.nearest_street for the other arguments and results.';
+grant execute on function core.walk_end(core.cities, geometry, boolean, integer, integer, int4multirange, geometry, circle[]) to saferoute_api;
