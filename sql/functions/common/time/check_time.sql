@@ -1,6 +1,5 @@
 create or replace function core.check_time(p_at timestamptz) returns void
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     if not coalesce(p_at >= '2000-01-01 00:00+00' and p_at < '2100-01-01 00:00+00', false) then

@@ -1,6 +1,5 @@
 create or replace function core.violence_notice(p_city_id integer, p_line geometry) returns text
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     -- Return early if every source of the city has enough data on violent crime. That is the usual case, and it then

@@ -1,7 +1,6 @@
 create or replace function core.has_made_up_crimes(p_city_id integer) returns boolean
 -- This is PL/pgSQL so that the query plan is cached. An SQL function would be planned again for every walk.
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return exists (

@@ -1,6 +1,5 @@
 create or replace function core.incidents_along(p_city_id integer, p_line geometry) returns json
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 -- Force index scans, because the cached plan may have been made while the table was still empty.
 set enable_seqscan = 'off'

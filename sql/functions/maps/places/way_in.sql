@@ -3,7 +3,6 @@ create or replace function core.way_in(
     out is_shared boolean, out all_doors geometry, out surrounding geometry, out near_wall geometry
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set enable_seqscan = 'off'
 set enable_bitmapscan = 'off'

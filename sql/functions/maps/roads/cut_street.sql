@@ -2,7 +2,6 @@ create or replace function core.cut_street(
     p_line geometry, p_utm_srid integer, p_from_fraction float8, p_to_fraction float8
 ) returns geometry
 language plpgsql immutable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_line constant geometry := core.line_in_metres(p_line, p_utm_srid);

@@ -15,7 +15,6 @@ create or replace function core.nearest_street(
     out obstacle text
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set enable_sort = 'off'
 set enable_seqscan = 'off'

@@ -1,6 +1,5 @@
 create or replace function core.is_dark(p_position geometry, p_at timestamptz, p_walk_m float8 default 0) returns boolean
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- At sunset the centre of the sun is this far below the horizon, because of its radius and of refraction.

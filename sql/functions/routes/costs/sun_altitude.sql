@@ -1,6 +1,5 @@
 create or replace function core.sun_altitude(p_lon float8, p_lat float8, p_at timestamptz) returns float8
 language plpgsql immutable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_days constant float8 := date_part('epoch', p_at - timestamptz '2000-01-01 12:00+00') / 86400;

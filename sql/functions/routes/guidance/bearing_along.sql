@@ -1,7 +1,6 @@
 create or replace function core.bearing_along(p_points point[], p_metres float8[], p_index integer, p_span_m float8)
 returns float8
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_far_m constant float8 := greatest(p_metres[1], least(p_metres[cardinality(p_metres)], p_metres[p_index] + p_span_m));

@@ -1,6 +1,5 @@
 create or replace function core.distance_words(p_words jsonb, p_units text, p_metres float8) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_amount constant float8 := case p_units when 'metric' then p_metres else p_metres / 0.3048 end;

@@ -1,6 +1,5 @@
 create or replace function core.guidance_options(p_guidance json, p_stops geometry[]) returns jsonb
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- Each option has a pattern for its values, and the words for them in an error message.

@@ -3,7 +3,6 @@ create or replace function core.main_way(
     out name text, out kind text, out metres float8
 )
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_last constant integer := least(cardinality(p_segments), greatest(p_first, width_bucket(p_until_m, p_metres)));

@@ -1,6 +1,5 @@
 create or replace function core.maneuver_words(p_words jsonb, p_maneuver core.maneuver, p_arrival text) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_before constant integer := coalesce(jsonb_array_length(p_maneuver.notes_before), 0);

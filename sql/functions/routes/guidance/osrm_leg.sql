@@ -2,7 +2,6 @@ create or replace function core.osrm_leg(
     p_segments core.walk_segment[], p_steps text, p_annotations jsonb, p_speed_mps float8
 ) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare

@@ -2,7 +2,6 @@ create or replace function core.osrm_route(
     p_trip core.trip, p_route core.offered_walk, p_stops point[], p_options jsonb, p_words jsonb
 ) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare

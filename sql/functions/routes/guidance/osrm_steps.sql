@@ -3,7 +3,6 @@ create or replace function core.osrm_steps(
     p_speed_mps float8
 ) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- A maneuver that follows within this distance is announced together with the one before it.

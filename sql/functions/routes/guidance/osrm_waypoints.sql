@@ -2,7 +2,6 @@ create or replace function core.osrm_waypoints(
     p_trip core.trip, p_utm_srid integer, p_options jsonb, out stops point[], out waypoints text
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_name text;

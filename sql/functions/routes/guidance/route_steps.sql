@@ -1,6 +1,5 @@
 create or replace function core.route_steps(p_route core.offered_walk) returns json
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return (

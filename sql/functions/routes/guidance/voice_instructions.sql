@@ -10,7 +10,6 @@ create or replace function core.voice_instructions(
     p_then text
 ) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- Announce a maneuver 15 m before it. A walker covers 5 m during the four seconds of a sentence, and a phone's

@@ -1,7 +1,6 @@
 create or replace function core.walk_bends(p_segments core.walk_segment[], p_points point[], p_metres float8[])
 returns core.walk_bend[]
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare

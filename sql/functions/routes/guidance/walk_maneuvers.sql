@@ -2,7 +2,6 @@ create or replace function core.walk_maneuvers(
     p_segments core.walk_segment[], p_points point[], p_metres float8[], p_destination point, p_walk_line geometry
 ) returns core.maneuver[]
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- Omit a turn within this distance of the start or the end, because a phone cannot tell such close positions apart.

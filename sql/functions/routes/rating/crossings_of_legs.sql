@@ -2,7 +2,6 @@ create or replace function core.crossings_of_legs(
     p_edge_ids bigint[], p_from_fractions float8[], p_to_fractions float8[], p_legs bigint[], p_starts_m float8[]
 ) returns core.road_crossing[]
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set jit = 'off'
 as $$

@@ -1,6 +1,5 @@
 create or replace function core.forbidden_crossings(p_crossings core.road_crossing[]) returns integer
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_crossing core.road_crossing;

@@ -2,7 +2,6 @@ create or replace function core.isolated_stretches(
     p_legs core.isolated_leg[], p_total_m float8, p_is_dark boolean, out stretches json, out summary text
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare

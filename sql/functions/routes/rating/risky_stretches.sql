@@ -1,6 +1,5 @@
 create or replace function core.risky_stretches(p_routes core.offered_walk[]) returns json[]
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 begin

@@ -2,7 +2,6 @@ create or replace function core.route_cautions(
     p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json
 ) returns text[]
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_least_m constant float8 := 10;

@@ -1,6 +1,5 @@
 create or replace function core.traffic_notice(p_found core.found_walk[], p_route core.offered_walk) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 begin

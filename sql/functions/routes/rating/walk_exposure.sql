@@ -2,7 +2,6 @@ create or replace function core.walk_exposure(
     p_walk core.found_walk, p_trip core.trip, out exposure_m float8, out known_m float8, out isolated_m float8, out penalty_m float8
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 begin

@@ -1,7 +1,6 @@
 create or replace function core.walk_warning(p_route core.offered_walk, p_shortest core.offered_walk, p_isolation text)
 returns text
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_crossing core.road_crossing;

@@ -1,6 +1,5 @@
 create or replace function core.check_trip(p_stops geometry[], p_depart_at timestamptz, p_aversions float8[]) returns void
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_longest_m constant float8 := 30000;

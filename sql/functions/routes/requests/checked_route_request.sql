@@ -3,7 +3,6 @@ create or replace function core.checked_route_request(
     p_needs core.walker_needs
 ) returns core.walk_wish
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_most_avoided constant integer := 20;

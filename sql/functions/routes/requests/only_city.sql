@@ -1,6 +1,5 @@
 create or replace function core.only_city(p_line geometry) returns core.cities
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- Look 1 km around the line, which is well beyond the 300 m margin that core.cities_at allows around a city.

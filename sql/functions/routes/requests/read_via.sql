@@ -1,6 +1,5 @@
 create or replace function core.read_via(p_via json) returns geometry[]
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_most constant integer := 8;

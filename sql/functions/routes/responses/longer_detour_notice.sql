@@ -1,6 +1,5 @@
 create or replace function core.longer_detour_notice(p_trip core.trip, p_found core.found_walk[], p_route core.offered_walk) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_walk constant core.found_walk := core.most_cautious_walk(p_found);

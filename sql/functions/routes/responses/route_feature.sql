@@ -3,7 +3,6 @@ create or replace function core.route_feature(
     p_guidance text, p_is_brief boolean, p_speed_mps float8, p_needs core.needs_report
 ) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     return concat(

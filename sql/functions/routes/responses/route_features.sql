@@ -3,7 +3,6 @@ create or replace function core.route_features(
     out features text, out warnings text, out waypoints text
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare

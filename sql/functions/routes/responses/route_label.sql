@@ -1,6 +1,5 @@
 create or replace function core.route_label(p_route core.offered_walk) returns text
 language plpgsql immutable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 begin
     -- Use array subscripts instead of a query over the aversions, which would be much slower. The subscripts rely on

@@ -3,7 +3,6 @@ create or replace function core.routes_of(
     p_is_guided boolean, p_only float8 default null
 ) returns core.offered_walk[]
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set jit = 'off'
 as $$

@@ -1,6 +1,5 @@
 create or replace function core.safer_walk(p_trip core.trip, p_found core.found_walk[], p_routes core.offered_walk[]) returns json
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- A walk beyond the detour limit is worth mentioning only if it at least halves the exposure.

@@ -1,6 +1,5 @@
 create or replace function core.engine_question(p_trip core.trip, p_aversions float8[], p_max_detour float8) returns jsonb
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_closed jsonb := '{"month": 0, "minutes": []}';

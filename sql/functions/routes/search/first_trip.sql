@@ -1,6 +1,5 @@
 create or replace function core.first_trip(p_wish core.walk_wish) returns core.trip
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_map record;

@@ -1,6 +1,5 @@
 create or replace function core.most_cautious_walk(p_found core.found_walk[]) returns core.found_walk
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_best integer := 1;

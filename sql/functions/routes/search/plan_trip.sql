@@ -3,7 +3,6 @@ create or replace function core.plan_trip(
     p_needs core.walker_needs
 ) returns core.trip
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_city_ids constant integer[] := array[p_city.city_id, p_to_city.city_id];

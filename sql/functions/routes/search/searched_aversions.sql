@@ -1,6 +1,5 @@
 create or replace function core.searched_aversions(p_aversions float8[], p_max_detour float8) returns float8[]
 language plpgsql immutable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- These lower aversions are the fallbacks if a walk exceeds the detour limit. Finer steps would find hardly any

@@ -1,7 +1,6 @@
 create or replace function core.trip_cities(p_from geometry, p_to geometry)
 returns table (city core.cities, to_city core.cities)
 language plpgsql stable strict parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_line constant geometry := st_makeline(p_from, p_to);

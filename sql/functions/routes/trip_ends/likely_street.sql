@@ -1,6 +1,5 @@
 create or replace function core.likely_street(p_position geometry, p_edge_id bigint, p_distance_m float8) returns text
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set enable_seqscan = 'off'
 set jit = 'off'

@@ -16,7 +16,6 @@ create or replace function core.trip_ends(
     out to_obstacle text
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     -- A walker may cross a gap of this width between unconnected parts (components) of the street network. Such a gap

@@ -5,7 +5,6 @@ create or replace function core.walk_end(
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out gap_m float8, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
-set search_path = core, public, pg_temp
 as $$
 declare
     v_in constant record := core.way_in(p_city.city_id, p_position);
