@@ -2,7 +2,6 @@ create or replace function core.fork_side(
     p_before core.walk_segment, p_after core.walk_segment, p_bearing_before float8, p_bearing_after float8, p_walk_line geometry
 ) returns text
 language plpgsql stable parallel safe security invoker
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     -- A side branch counts as a fork only if it is at least this long. Shorter branches are kerbs, crossings or

@@ -2,7 +2,6 @@ create or replace function core.osrm_leg(
     p_segments core.walk_segment[], p_steps text, p_annotations jsonb, p_speed_mps float8
 ) returns text
 language plpgsql stable parallel safe security invoker
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     v_end constant core.walk_segment := p_segments[cardinality(p_segments)];
@@ -18,7 +17,7 @@ declare
     v_annotation text;
 begin
     for v_n in 1..cardinality(p_segments) loop
-        continue when p_segments[v_n].name = p_segments[v_n + 1].name;
+        continue when v_n < cardinality(p_segments) and p_segments[v_n].name is not distinct from p_segments[v_n + 1].name;
         if p_segments[v_n].name is not null then
             v_at := coalesce(array_position(v_names, p_segments[v_n].name), cardinality(v_names) + 1);
             v_names[v_at] := p_segments[v_n].name;

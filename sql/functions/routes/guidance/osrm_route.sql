@@ -2,7 +2,6 @@ create or replace function core.osrm_route(
     p_trip core.trip, p_route core.offered_walk, p_stops point[], p_options jsonb, p_words jsonb
 ) returns text
 language plpgsql stable parallel safe security invoker
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     v_walk constant record := core.walk_segments(p_route.pieces, p_route.crossings);

@@ -26,6 +26,7 @@ declare
     v_known_m float8;
     v_exposure_m float8;
     v_risk numeric;
+    v_level float8;
     v_isolated_m float8;
     v_fast_m float8;
     v_unmarked integer;
@@ -61,10 +62,13 @@ begin
                 v_known_m := v_known_m + v_segment.length_m;
                 v_exposure_m := v_exposure_m + v_segment.length_m * v_segment.risk;
             end if;
-            v_isolated_m := v_isolated_m + v_segment.length_m * v_segment.isolation;
-            v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_segment.length_m * v_segment.is_fast::integer, v_fast_m);
-            if v_segment.crossing in ('unmarked', 'forbidden') then
-                v_unmarked := v_unmarked + 1;
+            -- Most segments add nothing to these sums.
+            if v_fast_m is null or v_segment.isolation <> 0 or v_segment.is_fast or v_segment.crossing is not null then
+                v_isolated_m := v_isolated_m + v_segment.length_m * v_segment.isolation;
+                v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_segment.length_m * v_segment.is_fast::integer, v_fast_m);
+                if v_segment.crossing in ('unmarked', 'forbidden') then
+                    v_unmarked := v_unmarked + 1;
+                end if;
             end if;
             continue when v_segment.side_bearings is null and v_own > v_this.segment;
             v_in := core.whole_bearing(
@@ -94,13 +98,14 @@ begin
         -- A short known part says nothing about the rest of the step.
         v_risk := case when v_known_m > 0 and 2 * v_known_m >= v_until_m - p_segments[v_this.segment].starts_m
             then core.rounded(v_exposure_m / v_known_m, 0.0001) end;
+        v_level := v_risk; -- This cast goes through text, and core.risk_level would repeat it.
         v_steps[v_n] := concat(
             '{"name":', to_json(coalesce(v_this.name, '')),
             ',"mode":"walking","driving_side":"right","distance":', v_ends_m - v_starts_m,
             ',"duration":', v_ends_s - v_starts_s,
             ',"weight":', v_ends_s - v_starts_s,
             ',"risk":', coalesce(v_risk::text, 'null'),
-            ',"risk_level":"', core.risk_level(v_risk), '"',
+            ',"risk_level":"', core.risk_level(v_level), '"',
             ',"isolated_m":', core.rounded(v_isolated_m, 0.1),
             ',"fast_road_m":', coalesce(core.rounded(v_fast_m, 0.1)::text, 'null'),
             ',"unmarked_crossings":', case when v_fast_m is null then 'null' else v_unmarked::text end,

@@ -1,7 +1,6 @@
 create or replace function core.walk_bends(p_segments core.walk_segment[], p_points point[], p_metres float8[])
 returns core.walk_bend[]
 language plpgsql immutable parallel safe security invoker
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     -- Two corners form one bend if the walk between them is no longer than an ordinary street crossing.

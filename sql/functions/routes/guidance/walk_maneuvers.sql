@@ -73,14 +73,18 @@ begin
                 and p_segments[v_n].name is distinct from v_last.name;
             continue when v_n < v_turn.last_corner or least(v_behind_m, v_ahead_m) < v_near_m
                 or p_segments[v_n].fork_bearings is null and not v_may_rename;
-            v_before := core.bearing_along(p_points, p_metres, v_n, -v_behind_m);
-            v_after := core.bearing_ahead(p_segments, p_points, p_metres, v_n, v_ahead_m);
-            v_side := case when p_segments[v_n].fork_bearings is not null then
-                core.fork_side(p_segments[v_n - 1], p_segments[v_n], v_before, v_after, p_walk_line) end;
+            v_side := null;
+            if p_segments[v_n].fork_bearings is not null then
+                v_side := core.fork_side(
+                    p_segments[v_n - 1], p_segments[v_n], core.bearing_along(p_points, p_metres, v_n, -v_behind_m),
+                    core.bearing_ahead(p_segments, p_points, p_metres, v_n, v_ahead_m), p_walk_line);
+            end if;
             continue when v_side is null and not v_may_rename;
             v_way := core.main_way(p_segments, p_metres, v_n, least(p_metres[v_n] + v_sight_m, p_metres[v_next_corner]));
             continue when v_way.name is distinct from p_segments[v_n].name
                 or v_side is null and v_way.metres < (case when v_way.name is null then v_least_unnamed_m else v_least_named_m end);
+            v_before := core.bearing_along(p_points, p_metres, v_n, -v_behind_m);
+            v_after := core.bearing_ahead(p_segments, p_points, p_metres, v_n, v_ahead_m);
             v_next := (
                 v_n, case when v_side is null then 'new name' else 'fork' end, coalesce('slight ' || v_side, 'straight'),
                 v_before, v_after, v_way.name, v_way.kind, null, null)::core.maneuver;

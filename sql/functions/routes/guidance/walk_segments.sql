@@ -3,7 +3,6 @@ create or replace function core.walk_segments(
     out segments core.walk_segment[], out points point[], out metres float8[], out ends geometry[]
 )
 language plpgsql stable parallel safe security invoker
-set plan_cache_mode = 'force_generic_plan'
 -- Force index scans, because the cached plan may have been made while the table was still small.
 set enable_seqscan = 'off'
 set jit = 'off'

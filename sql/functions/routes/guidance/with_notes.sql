@@ -1,7 +1,6 @@
 create or replace function core.with_notes(p_maneuvers core.maneuver[], p_segments core.walk_segment[], p_points point[], p_metres float8[])
 returns core.maneuver[]
 language plpgsql immutable parallel safe security invoker
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     -- A note this close to a maneuver joins its instruction, because there is no time to speak two.

@@ -4,22 +4,25 @@ create or replace function core.walk_exposure(
 language plpgsql stable parallel safe security invoker
 set plan_cache_mode = 'force_generic_plan'
 as $$
+declare
+    -- A walk lies in one city or two. A join would copy the factors of all neighbourhoods for each leg.
+    v_here constant record := core.risk_terms(p_trip.city_id, p_trip.depart_at);
+    v_there record := v_here;
 begin
-    with terms as materialized (
-        select c.city_id, r.*
-        from (select distinct (u.edge_id / 1000000000)::integer as city_id from unnest(p_walk.edge_ids) as u (edge_id)) as c
-        cross join lateral core.risk_terms(c.city_id, p_trip.depart_at) as r
-    ),
-
-    legs as (
+    if p_trip.to_city_id <> p_trip.city_id then
+        v_there := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
+    end if;
+    with legs as (
         select abs(u.to_fraction - u.from_fraction) * l.length_m as length_m, l.all_density is not null as is_known,
-            core.assumed_risk(l, t.all_factors, t.street_factors, t.mean_risk) as risk, n.isolation,
+            case l.city_id
+                when p_trip.city_id then core.assumed_risk(l, v_here.all_factors, v_here.street_factors, v_here.mean_risk)
+                else core.assumed_risk(l, v_there.all_factors, v_there.street_factors, v_there.mean_risk)
+            end as risk, n.isolation,
             l.night_penalty + case when not n.is_lit then l.unlit_penalty else 0 end as night_penalty
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, from_fraction, to_fraction)
         inner join core.road_links as l on l.edge_id = u.edge_id
         inner join core.road_edges as e on e.edge_id = u.edge_id
         cross join lateral core.lighting(e, p_trip.lamps_off) as n
-        inner join terms as t on t.city_id = l.city_id
     )
 
     select

@@ -23,6 +23,7 @@ declare
     v_longest_m float8;
     v_unearned float8[];
     v_safer json;
+    v_may_have_safer boolean := p_max_detour is not null;
     v_notice text;
     v_is_known boolean;
     v_told record;
@@ -50,11 +51,14 @@ begin
     end if;
     if v_only is not null and core.needs_all_routes(v_trip, v_found, v_routes) then
         v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
+    elsif v_only is not null then
+        v_may_have_safer := false; -- core.needs_all_routes has looked for one.
     end if;
     -- A walk that does not earn its label gives way to that of a lower aversion, like a walk that is too long.
     while p_max_detour is not null loop
         v_unearned := core.unearned_aversions(v_routes, v_trip.is_dark);
         exit when v_unearned is null;
+        v_may_have_safer := true;
         v_found := array(select w from unnest(v_found) as w where w.aversion <> all(v_unearned));
         v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
     end loop;
@@ -69,7 +73,7 @@ begin
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
-        if p_max_detour is not null and v_routes[1].risk_verdict is distinct from 'chance' then
+        if v_may_have_safer and v_routes[1].risk_verdict is distinct from 'chance' then
             v_safer := core.safer_walk(v_trip, v_found, v_routes);
         end if;
     end if;

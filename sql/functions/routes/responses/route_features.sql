@@ -3,6 +3,7 @@ create or replace function core.route_features(
     out features text, out warnings text, out waypoints text
 )
 language plpgsql stable parallel safe security invoker
+-- The functions of guidance inherit this.
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare

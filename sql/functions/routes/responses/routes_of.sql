@@ -18,6 +18,8 @@ declare
     v_only float8 := p_only;
     v_routes core.offered_walk[];
     v_crossing core.road_crossing;
+    v_walk record;
+    v_leg record;
 begin
     if p_trip.to_city_id <> v_city_id then
         v_there := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
@@ -26,21 +28,45 @@ begin
     if v_here.all_factors = '{}' and v_there.all_factors = '{}' then
         v_only := coalesce(p_only, 0);
     end if;
-    v_routes := (
-        select array_agg(r.route order by w.aversions)
-        from (
-            select
-                array_agg(distinct f.aversion order by f.aversion) as aversions, max((f.walk).aversion) as best_for,
-                (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
-            from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
-            group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
-            having v_only is null or bool_or(f.aversion = v_only or f.aversion >= all(p_aversions))
-        ) as w
-        -- Process one walk at a time. Its legs (one for each road link) then arrive in order, need no sort, and are
-        -- read only once for all of the walk's totals. `offset 0` keeps an expression from being computed again
-        -- wherever it is used.
-        cross join lateral (
-            with legs as (
+    for v_walk in
+        select
+            array_agg(distinct f.aversion order by f.aversion) as aversions, max((f.walk).aversion) as best_for,
+            (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
+        from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
+        group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
+        having v_only is null or bool_or(f.aversion = v_only or f.aversion >= all(p_aversions))
+        order by 1
+    loop
+        -- Add up in a loop, which pays only for what the walk has. A query would prepare all its sums and windows.
+        declare
+            v_length_m float8 := 0;
+            v_known_m float8 := 0;
+            v_exposure_m float8 := 0;
+            v_lit_m float8 := 0;
+            v_unlit_m float8 := 0;
+            v_isolated_m float8 := 0;
+            v_off_street_m float8 := 0;
+            v_carriageway_m float8 := 0;
+            v_fast_m float8;
+            v_begins_known boolean;
+            v_has_penalty boolean;
+            v_lines geometry[];
+            v_turns core.turn[];
+            v_risky core.risky_leg[];
+            v_isolated core.isolated_leg[];
+            v_pieces core.walk_piece[];
+            v_contacts bigint[];
+            v_contacts_m float8[];
+            v_crossings core.road_crossing[];
+            v_unmarked core.road_crossing[];
+            v_stretch text;
+            v_stretch_before text;
+            v_privacy_before text;
+            v_sets_out point;
+            v_came point;
+            v_bend float8;
+        begin
+            for v_leg in
                 select
                     u.leg, l.city_id, core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, n.is_lit,
                     n.isolation, n.isolation_reason, l.is_fast, e.edge_id, coalesce(e.name, e.sidewalk_of) as name, e.privacy,
@@ -54,8 +80,8 @@ begin
                     end as kind,
                     coalesce(case
                         when e.lift_ends = 0 then null
-                        when u.from_fraction = 0 and e.lift_ends <> 2 then core.lift_between(w.edge_ids[u.leg - 1], e.source, e.edge_id)
-                        when u.from_fraction = 1 and e.lift_ends <> 1 then core.lift_between(w.edge_ids[u.leg - 1], e.target, e.edge_id)
+                        when u.from_fraction = 0 and e.lift_ends <> 2 then core.lift_between(v_walk.edge_ids[u.leg - 1], e.source, e.edge_id)
+                        when u.from_fraction = 1 and e.lift_ends <> 1 then core.lift_between(v_walk.edge_ids[u.leg - 1], e.target, e.edge_id)
                     end, core.passage(e)) as passage,
                     e.has_separate_sidewalk,
                     case u.from_fraction when 0 then e.source when 1 then e.target end as vertex_id,
@@ -72,98 +98,102 @@ begin
                         when u.from_fraction = 1 and u.to_fraction = 0 then st_reverse(e.geom)
                         else core.cut_street(e.geom, v_utm_srid, u.from_fraction, u.to_fraction)
                     end as geom
-                from unnest(w.edge_ids, w.from_fractions, w.to_fractions)
+                from unnest(v_walk.edge_ids, v_walk.from_fractions, v_walk.to_fractions)
                     with ordinality as u (edge_id, from_fraction, to_fraction, leg)
                 inner join core.road_edges as e on e.edge_id = u.edge_id
                 inner join core.road_links as l on l.edge_id = u.edge_id
                 cross join lateral core.lighting(e, v_lamps_off) as n
                 order by u.leg
-                offset 0
-            ),
-
-            directions as (
-                select l.*, st_pointn(l.geom, 2)::point - st_startpoint(l.geom)::point as sets_out,
-                    case when l.passage not like 'lift%' then l.street || l.passage else l.street end as stretch
-                from legs as l
-                order by l.leg
-                offset 0
-            ),
-
-            bends as (
-                select d.*,
-                    sum(d.length_m) over walked - d.length_m as starts_m,
-                    sum(d.length_m * d.risk) over walked - d.length_m * d.risk as exposed_m,
-                    sum(d.length_m * d.isolation) over walked - d.length_m * d.isolation as isolated_before_m,
-                    coalesce(sum(d.length_m) filter (where d.is_fast) over walked, 0)
-                    - case when d.is_fast then d.length_m else 0 end as fast_before_m,
-                    d.stretch is distinct from lag(d.stretch) over walked as is_elsewhere,
-                    lag(d.privacy) over walked as privacy_before,
-                    lag(case
-                        when st_npoints(d.geom) = 2 then d.sets_out
-                        else st_endpoint(d.geom)::point - st_pointn(d.geom, -2)::point
-                    end) over walked as came
-                from directions as d
-                window walked as (order by d.leg rows unbounded preceding)
-                order by d.leg
-            ),
-
-            turned as (
-                select b.*, core.bend(b.came, b.sets_out, v_narrow) as bend from bends as b offset 0
-            )
-
-            select (
-                w.aversions, w.best_for,
-                sum(b.length_m),
-                coalesce(sum(b.length_m) filter (where b.is_known), 0),
-                bool_or(b.is_known) filter (where b.leg = 1),
-                sum(b.length_m * b.risk),
-                coalesce(sum(b.length_m) filter (where b.is_lit), 0),
-                coalesce(sum(b.length_m) filter (where not b.is_lit), 0),
-                st_makeline(array_agg(b.geom)),
-                array_agg((
-                    b.street, b.starts_m, b.exposed_m, b.risk,
-                    case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end, b.bend, b.isolated_before_m,
-                    b.fast_before_m, b.privacy, b.passage
-                )::core.turn) filter (
-                    where b.is_elsewhere or abs(b.bend) > 60 or b.passage like 'lift%' and b.street <> 'the lift'
+            loop
+                v_length_m := v_length_m + v_leg.length_m;
+                v_exposure_m := v_exposure_m + v_leg.length_m * v_leg.risk;
+                v_known_m := v_known_m + v_leg.length_m * v_leg.is_known::integer;
+                v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_leg.length_m * v_leg.is_fast::integer, v_fast_m);
+                v_lines := array_append(v_lines, v_leg.geom);
+                if v_leg.is_lit is not null then
+                    v_lit_m := v_lit_m + v_leg.length_m * v_leg.is_lit::integer;
+                    v_unlit_m := v_unlit_m + v_leg.length_m * (not v_leg.is_lit)::integer;
+                end if;
+                if v_leg.has_separate_sidewalk then
+                    v_carriageway_m := v_carriageway_m + v_leg.length_m;
+                end if;
+                if v_leg.isolation > 0 then
+                    v_isolated_m := v_isolated_m + v_leg.length_m * v_leg.isolation;
+                    v_isolated := v_isolated || (
+                        v_length_m - v_leg.length_m, v_leg.length_m, v_leg.length_m * v_leg.isolation, v_leg.street,
+                        v_leg.isolation_reason, v_leg.geom
+                    )::core.isolated_leg;
+                    if v_leg.isolation_reason in ('woods', 'park', 'cemetery', 'tunnel', 'away from streets') then
+                        v_off_street_m := v_off_street_m + v_leg.length_m * v_leg.isolation;
+                    end if;
+                end if;
+                if v_leg.has_contacts then
+                    v_contacts := v_contacts || v_leg.leg;
+                    v_contacts_m := v_contacts_m || (v_length_m - v_leg.length_m);
+                    v_has_penalty := v_has_penalty or v_leg.has_penalty;
+                end if;
+                if p_is_guided and v_leg.length_m > 0 then
+                    v_pieces := v_pieces || (
+                        v_leg.edge_id, v_leg.length_m, v_leg.isolation, v_leg.vertex_id,
+                        case when v_leg.is_known then v_leg.risk end, v_leg.is_fast, v_leg.name, v_leg.kind, v_leg.geom,
+                        v_leg.privacy, v_leg.passage
+                    )::core.walk_piece;
+                end if;
+                -- p_only is for a brief response, which has no steps or risky stretches.
+                continue when p_only is not null and v_leg.leg > 1;
+                if v_leg.is_known and v_leg.risk >= 0.5 then
+                    v_risky := v_risky || (
+                        v_leg.leg, v_leg.city_id, v_length_m - v_leg.length_m, v_leg.length_m, v_leg.risk, v_leg.geom
+                    )::core.risky_leg;
+                end if;
+                v_sets_out := st_pointn(v_leg.geom, 2)::point - st_startpoint(v_leg.geom)::point;
+                v_bend := core.bend(v_came, v_sets_out, v_narrow);
+                v_stretch := v_leg.street || case when v_leg.passage not like 'lift%' then v_leg.passage else '' end;
+                if v_stretch is distinct from v_stretch_before or abs(v_bend) > 60
+                    or v_leg.passage like 'lift%' and v_leg.street <> 'the lift'
                     -- The step that begins at a private gate goes on behind it.
-                    or b.privacy is distinct from b.privacy_before and (b.privacy is not null or b.privacy_before = 'way')),
-                array_agg((b.leg, b.city_id, b.starts_m, b.length_m, b.risk, b.geom)::core.risky_leg)
-                filter (where b.is_known and b.risk >= 0.5),
-                sum(b.length_m * b.isolation),
-                array_agg((b.starts_m, b.length_m, b.length_m * b.isolation, b.street, b.isolation_reason, b.geom)::core.isolated_leg)
-                filter (where b.isolation > 0),
-                sum(b.length_m * b.is_fast::integer),
-                -- The loop below fills in the unmarked crossings.
-                case when bool_or(b.has_contacts and b.has_penalty) then '{}'::core.road_crossing[] end,
-                -- Only the edges that meet a main road are read again, and only for guidance or if one has a penalty.
-                case when bool_or(b.has_contacts and (b.has_penalty or p_is_guided)) then core.crossings_of_legs(
-                    w.edge_ids, w.from_fractions, w.to_fractions,
-                    array_agg(b.leg) filter (where b.has_contacts), array_agg(b.starts_m) filter (where b.has_contacts)) end,
-                array_agg((
-                    b.edge_id, b.length_m, b.isolation, b.vertex_id, case when b.is_known then b.risk end, b.is_fast, b.name, b.kind, b.geom,
-                    b.privacy, b.passage
-                )::core.walk_piece) filter (where p_is_guided and b.length_m > 0),
-                v_verdict,
-                coalesce(sum(b.length_m * b.isolation) filter (
-                    where b.isolation_reason in ('woods', 'park', 'cemetery', 'tunnel', 'away from streets')), 0),
-                coalesce(sum(b.length_m) filter (where b.has_separate_sidewalk), 0)
-            )::core.offered_walk as route
-            from turned as b
-        ) as r
-    );
-    for v_n in 1..coalesce(cardinality(v_routes), 0) loop
-        continue when v_routes[v_n].unmarked_crossings is null;
-        foreach v_crossing in array v_routes[v_n].crossings loop
-            if v_crossing.crossing <> 'marked' then
-                v_routes[v_n].unmarked_crossings := v_routes[v_n].unmarked_crossings || v_crossing;
+                    or v_leg.privacy is distinct from v_privacy_before
+                    and (v_leg.privacy is not null or v_privacy_before = 'way') then
+                    v_turns := v_turns || (
+                        v_leg.street, v_length_m - v_leg.length_m, v_exposure_m - v_leg.length_m * v_leg.risk,
+                        v_leg.risk, case when v_leg.length_m > 0 then core.bend(point(0, 1), v_sets_out, v_narrow) end,
+                        v_bend, v_isolated_m - v_leg.length_m * v_leg.isolation,
+                        coalesce(v_fast_m, 0) - case when v_leg.is_fast then v_leg.length_m else 0 end,
+                        v_leg.privacy, v_leg.passage
+                    )::core.turn;
+                    v_stretch_before := v_stretch;
+                    v_begins_known := coalesce(v_begins_known, v_leg.is_known);
+                end if;
+                v_privacy_before := v_leg.privacy;
+                v_came := case
+                    when st_npoints(v_leg.geom) = 2 then v_sets_out
+                    else st_endpoint(v_leg.geom)::point - st_pointn(v_leg.geom, -2)::point
+                end;
+            end loop;
+            -- Only the edges that meet a main road are read again, and only for guidance or if one has a penalty.
+            if v_has_penalty or p_is_guided and v_contacts is not null then
+                v_crossings := core.crossings_of_legs(
+                    v_walk.edge_ids, v_walk.from_fractions, v_walk.to_fractions, v_contacts, v_contacts_m);
             end if;
-        end loop;
+            if v_has_penalty then
+                v_unmarked := '{}';
+                foreach v_crossing in array v_crossings loop
+                    if v_crossing.crossing <> 'marked' then
+                        v_unmarked := v_unmarked || v_crossing;
+                    end if;
+                end loop;
+            end if;
+            v_routes := v_routes || (
+                v_walk.aversions, v_walk.best_for, v_length_m, v_known_m, v_begins_known, v_exposure_m, v_lit_m,
+                v_unlit_m, st_makeline(v_lines), v_turns, v_risky, v_isolated_m, v_isolated, v_fast_m, v_unmarked,
+                v_crossings, v_pieces, v_verdict, v_off_street_m, v_carriageway_m
+            )::core.offered_walk;
+        end;
     end loop;
     return v_routes;
 end
 $$;
 
 comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) is
-'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. If p_only is one of p_aversions, only its route and the most cautious one are computed. A step begins where the street changes, becomes private or public, reaches a lift, enters or leaves another core.passage, or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
+'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. If p_only is one of p_aversions, only its route and the most cautious one are computed, without steps and risky legs. A step begins where the street changes, becomes private or public, reaches a lift, enters or leaves another core.passage, or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
 grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) to saferoute_api;

@@ -7,7 +7,10 @@ as $$
 declare
     v_city_ids constant integer[] := array[p_city.city_id, p_to_city.city_id];
     v_last constant integer := cardinality(p_stops);
-    v_has_closures constant boolean := exists (select from core.road_closures as c where c.city_id = any(v_city_ids));
+    v_has_closures constant boolean := (
+        -- The order rules out a scan of the other cities' closures.
+        select c.city_id from core.road_closures as c where c.city_id = any(v_city_ids) order by c.city_id limit 1) is not null;
+    v_when record;
     v_month integer;
     v_minutes int4multirange;
     v_ends record;
@@ -16,11 +19,12 @@ declare
     v_trip core.trip;
 begin
     if v_has_closures then
-        select w.month, w.minutes into v_month, v_minutes
-        from core.walk_minutes(
+        v_when := core.walk_minutes(
             p_city.city_id, p_depart_at, core.usual_metres(
             st_transform(p_stops[1], p_city.utm_srid)::point <-> st_transform(p_stops[v_last], p_city.utm_srid)::point,
-            p_needs.speed_mps)) as w;
+            p_needs.speed_mps));
+        v_month := v_when.month;
+        v_minutes := v_when.minutes;
     end if;
     v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_month, v_minutes, p_needs.keep_away);
     v_trip.city_id := p_city.city_id;
