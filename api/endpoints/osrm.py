@@ -196,6 +196,8 @@ def _options(request: Request) -> dict[str, str]:
             raise _refusal("InvalidQuery", f"The option {name[:50]} is given more than once.")
     if "profile" in request.query_params:
         raise _refusal("InvalidQuery", "Put the profile in the path, not in the query string.")
+    if "guided" in request.query_params:
+        raise _refusal("InvalidQuery", "Only safe_routes has the option guided.")
     return {name: value for name, value in given if name not in _IGNORED}
 
 

@@ -68,6 +68,7 @@ _OPTIONS: dict[str, Schema] = {
     "voice_units": one_of("metric", "imperial"),
     "voice_instructions": FLAG,
     "banner_instructions": FLAG,
+    "details": FLAG,
     "waypoints": {"type": "string", "examples": ["0;2"]},
 }
 _PROFILES = ("safest", "balanced", "shortest")
@@ -98,7 +99,11 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     "safe_routes": {
         "guidance": {
             "type": ["boolean", "object", "null"],
-            "properties": {"profile": one_of(*_PROFILES), **_OPTIONS},
+            "properties": {
+                "profile": one_of(*_PROFILES),
+                "guided": one_of("all", "safest"),
+                **_OPTIONS,
+            },
             "additionalProperties": False,
         }
     }

@@ -3,7 +3,17 @@
 import math
 from collections.abc import Iterable
 
-CONSOLE_OPTIONS = {"guidance": {"language": "en", "voice_units": "metric", "annotations": False}}
+CONSOLE_OPTIONS = {
+    "guidance": {
+        "language": "en",
+        "voice_units": "metric",
+        "guided": "safest",
+        "annotations": False,
+        "banner_instructions": False,
+        "overview": "false",
+        "details": False,
+    }
+}
 """The arguments that web/console/walks.js adds to a call of `safe_routes`."""
 
 

@@ -10,13 +10,14 @@ import { byId, inputById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
+import { lacksGuidance, maneuvers } from "./maneuvers.js";
 import { bestFix, lastFix } from "./position.js";
 import { preference, setPreference } from "./preferences.js";
 import { chooseOptions } from "./route-options.js";
 import { scene } from "./scene.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
-import { continueHere, onTracking, tracking } from "./tracking.js";
-import { findWalks, maneuvers, mapLines, steps } from "./walks.js";
+import { changeWalk, continueHere, onTracking, tracking } from "./tracking.js";
+import { fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
 import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { invitedNames, walkTitle, watchState } from "./watch-state.js";
@@ -24,6 +25,7 @@ import { PACES } from "./wishes.js";
 import { distance, language, minutes, t } from "./words.js";
 
 const AT_DESTINATION_M = 30;
+const GUIDANCE_RETRY_MS = 30000;
 /** @type {number[][]} */
 const NO_LINE = [];
 const ARROW_DEGREES = { "slight right": 45, right: 90, "sharp right": 135, uturn: 180, "sharp left": -135, left: -90, "slight left": -45 };
@@ -42,6 +44,7 @@ let proposed = null;
 let isFollowing = true;
 let wasOffRoute = false;
 let shownDeadline = "";
+let guidanceTimer = 0;
 
 /** @param {string | null} text */
 function speak(text) {
@@ -117,6 +120,26 @@ function drawWatch(walk) {
   byId("way-sign-in").hidden = failure?.status !== 401;
 }
 
+/** Fetch the guidance of a route on which she has started without it, and retry after a temporary failure. */
+async function addGuidance() {
+  const { walk } = tracking;
+  if (!walk || !guide || !lacksGuidance(walk.route)) {
+    return;
+  }
+  try {
+    const guidance = await fetchGuidance(walk.route, walk.line);
+    if (guidance && tracking.walk?.line === walk.line) {
+      // The copy of the line makes the page rebuild its directions.
+      await changeWalk({ line: [...walk.line], route: { ...walk.route, guidance } });
+    }
+  } catch (error) {
+    if (error.isPassing) {
+      clearTimeout(guidanceTimer);
+      guidanceTimer = setTimeout(addGuidance, GUIDANCE_RETRY_MS);
+    }
+  }
+}
+
 function draw() {
   const { walk } = tracking;
   if (!walk) {
@@ -136,7 +159,8 @@ function draw() {
     isFollowing = true;
     byId("way-steps").replaceChildren(...steps(route));
     byId("way-directions").hidden = !route;
-    say(byId("way-notices"), route?.unmetWishes?.join(" ") ?? "");
+    say(byId("way-notices"), [...(route?.unmetWishes ?? []), ...(lacksGuidance(route) ? [t("brief_directions")] : [])].join(" "));
+    addGuidance();
     scene.draw(mapLines(line, route), null, walk.to);
   }
   const fix = walk.isElsewhere ? null : lastFix();
@@ -267,5 +291,6 @@ export function beginNavigation() {
     speechSynthesis.cancel();
     speak(byId("turn-text").textContent);
   };
+  addEventListener("online", addGuidance);
   onTracking(draw);
 }

@@ -8,6 +8,7 @@ import { isUnmapped, showCity } from "./coverage.js";
 import { buttonById, byId, inputById, make, say } from "./dom.js";
 import { knownContacts } from "./emergency.js";
 import { refreshHelp } from "./help.js";
+import { lacksGuidance } from "./maneuvers.js";
 import { MODES, mode, showMode, timeAndNote } from "./modes.js";
 import { PlaceField } from "./places.js";
 import { lastFix, whereAmI } from "./position.js";
@@ -20,7 +21,7 @@ import { mayStart, startWalk } from "./start-walk.js";
 import { askForTime } from "./time-form.js";
 import { tracking } from "./tracking.js";
 import { unreachableText } from "./unreachable.js";
-import { cards, facts, findWalks, mapLines, steps } from "./walks.js";
+import { cards, facts, fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
 import { inMinutes, minutesAllowed } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { invitedNames, whoIsTold } from "./watch-state.js";
@@ -41,6 +42,8 @@ const RETRY_PAUSES_MS = [2000, 4000, 8000, 16000];
 /** The last response of the API function `safe_routes`, or null if no routes are shown. @type {any} */
 let answer = null;
 let chosen = 0;
+/** The routes whose guidance is being fetched. */
+const fetching = new Set();
 /** The minutes until the arrival deadline, if the walker has set them herself. @type {number | null} */
 let ownMinutes = null;
 let timer = 0;
@@ -95,7 +98,7 @@ async function search(destination, failures = 0) {
   const { signal } = request;
   const start = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI());
   try {
-    const found = start && (await findWalks(start, destination, { departure: week.departure, signal }));
+    const found = start && (await findWalks(start, destination, { departure: week.departure, signal, guided: "safest" }));
     if (signal.aborted) {
       return;
     }
@@ -156,6 +159,25 @@ function choose(i) {
   byId("steps").replaceChildren(...steps(properties));
   drawDeadline();
   drawScene();
+  addGuidance(answer.features[i]);
+}
+
+/** Fetch a route's guidance if it has none. "Start" does not wait for it. @param {any} feature */
+async function addGuidance(feature) {
+  if (!lacksGuidance(feature.properties) || fetching.has(feature)) {
+    return;
+  }
+  fetching.add(feature);
+  const guidance = await fetchGuidance(feature.properties, feature.geometry.coordinates).catch(() => undefined);
+  fetching.delete(feature);
+  // Make a copy, because a walk that has started meanwhile would not notice a change to its route.
+  feature.properties = { ...feature.properties, guidance };
+  if (feature === answer?.features[chosen]) {
+    byId("steps").replaceChildren(...steps(feature.properties));
+    if (!guidance) {
+      byId("details").append(make("li", { class: "soft" }, t("brief_directions")));
+    }
+  }
 }
 
 const plannedMinutes = () => ownMinutes ?? minutesAllowed(answer.features[chosen]);

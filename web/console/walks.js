@@ -2,8 +2,10 @@
 // Request routes from the server, describe them in words, and convert them to lines for the map.
 
 import { rpc } from "./call.js";
+import { now } from "./clock.js";
 import { make } from "./dom.js";
 import { circle, cut } from "./geometry.js";
+import { maneuvers } from "./maneuvers.js";
 import { preference } from "./preferences.js";
 import { avoidedPlaces, wishes } from "./wishes.js";
 import { distance, language, list, minutes, month, number, t, units } from "./words.js";
@@ -11,20 +13,26 @@ import { distance, language, list, minutes, month, number, t, units } from "./wo
 const DAY_MS = 86400000;
 /** The name by which `safe_routes` knows flights of steps. */
 const STEPS = "the steps";
+/** The parts of guidance that no page reads. */
+const UNUSED = { annotations: false, banner_instructions: false, overview: "false", details: false };
 
 /**
  * @param {{lon: number, lat: number}} from
  * @param {{lon: number, lat: number}} to
- * @param {{departure?: string | null, signal?: AbortSignal}} options
+ * @param {{departure?: string | null, signal?: AbortSignal, guided?: "all" | "safest"}} options
  */
-export async function findWalks(from, to, { departure = null, signal } = {}) {
+export async function findWalks(from, to, { departure = null, signal, guided = "all" } = {}) {
   const trip = { from_lon: from.lon, from_lat: from.lat, to_lon: to.lon, to_lat: to.lat, depart_at: departure };
-  const guidance = { language, voice_units: units(), annotations: false };
+  const guidance = { language, voice_units: units(), guided, ...UNUSED };
   /** @param {string[]} [avoid] */
   const search = (avoid) => rpc("safe_routes", { ...trip, ...wishes(), guidance, avoid }, { bearer: null, signal });
   const answer = await (preference("avoidSteps") && !preference("stepFree") ? avoidingSteps(search) : search());
-  // These sentences stay with the route, so that she also sees them on the way, and after rerouting.
   for (const { properties } of answer.features) {
+    if (!properties.guidance) {
+      // Keep the time, because a later hour may have other routes.
+      properties.search = { from, to, departure: departure ?? new Date(now()).toISOString() };
+    }
+    // These sentences stay with the route, so that she also sees them on the way, and after rerouting.
     properties.unmetWishes = unmetWishes(properties, answer);
   }
   return answer;
@@ -43,8 +51,16 @@ async function avoidingSteps(search) {
   }
 }
 
-/** Return the maneuvers of a walk. @param {any} walk @returns {any[]} */
-export const maneuvers = (walk) => walk?.guidance?.legs.flatMap(({ steps }) => steps) ?? [];
+/**
+ * Repeat the search that found a route, and resolve to its guidance. Resolves to undefined if that line is no longer offered, as after an
+ * import, because the directions of another line would mislead her.
+ * @param {any} walk
+ * @param {number[][]} line
+ */
+export async function fetchGuidance({ search: { from, to, departure } }, line) {
+  const { features } = await findWalks(from, to, { departure });
+  return features.find(({ geometry }) => String(geometry.coordinates) === String(line))?.properties.guidance;
+}
 
 /** @param {number | null} risk */
 const riskClass = (risk) => (risk === null ? "risk-unknown" : `risk-${Math.round(Math.min(1, Math.max(0, risk)) * 4)}`);
@@ -85,9 +101,17 @@ export function cards(features, chosen, onchoose) {
  * @param {any} shortest
  */
 function avoidedStreets(walk, shortest) {
-  const used = new Set(maneuvers(walk).map(({ name }) => name));
-  const avoided = maneuvers(shortest).filter(({ name, risk_level }) => name && risk_level === "high" && !used.has(name));
-  return [...new Set(avoided.sort((a, b) => b.distance - a.distance).map(({ name }) => name))].slice(0, 2);
+  const used = new Set(walk.steps.map(({ street }) => street));
+  let walked = 0;
+  const avoided = shortest.steps.filter(({ street, metres }) => {
+    const begins = walked;
+    walked += metres;
+    const overlaps = shortest.risky_stretches.map(({ from_m, to_m }) => Math.max(0, Math.min(to_m, walked) - Math.max(from_m, begins)));
+    const isRisky = overlaps.reduce((sum, overlap) => sum + overlap, 0) > metres / 2;
+    // A way without a name has a description instead, such as "the footpath".
+    return isRisky && !street.startsWith("the ") && !used.has(street);
+  });
+  return [...new Set(avoided.sort((a, b) => b.metres - a.metres).map(({ street }) => street))].slice(0, 2);
 }
 
 /** Return sentences that describe a route's advantages over the shortest route. @param {any} walk @param {any} shortest */

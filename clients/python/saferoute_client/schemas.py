@@ -1651,6 +1651,7 @@ ViaItem: TypeAlias = list[float]
 
 class Guidance(TypedDict):
     profile: NotRequired[Literal["safest", "balanced", "shortest"]]
+    guided: NotRequired[Literal["all", "safest"]]
     alternatives: NotRequired[bool | int]
     steps: NotRequired[bool]
     annotations: NotRequired[bool | str]
@@ -1660,6 +1661,7 @@ class Guidance(TypedDict):
     voice_units: NotRequired[Literal["metric", "imperial"]]
     voice_instructions: NotRequired[bool]
     banner_instructions: NotRequired[bool]
+    details: NotRequired[bool]
     waypoints: NotRequired[str]
 
 

@@ -179,6 +179,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         if covered == 1:
             detour.update(exposure=600, cautions=["more_crime"])
             detour["advantages"] = ["less_isolation", "less_traffic"]
+        detour["guidance"] = answer["features"][-1]["properties"]["guidance"]
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
         if not covered:
             answer.update(start_distance_m=60, end_distance_m=200, end_obstacle="closed")

@@ -104,6 +104,7 @@ def test_polylines_options_and_waypoints_are_accepted(town: Town) -> None:
         (f"v1/foot/{ACROSS}?radiuses=5", "InvalidOptions", "as many"),
         (f"v1/foot/{ACROSS}?radiuses=5;far", "InvalidQuery", "radiuses"),
         (f"v1/foot/{ACROSS}?colour=red", "InvalidQuery", "colour"),
+        (f"v1/foot/{ACROSS}?guided=safest&alternatives=true", "InvalidQuery", "guided"),
         (f"v1/foot/{ACROSS}?exclude=ferry", "InvalidQuery", "exclude"),
         (f"v1/foot/{ACROSS}?steps=yes", "InvalidQuery", "true or false"),
         (f"v1/foot/{ACROSS}?steps=%00", "InvalidQuery", "NUL"),

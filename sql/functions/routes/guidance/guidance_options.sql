@@ -6,6 +6,8 @@ declare
     v_rules constant jsonb := '{
         "profile": ["safest|balanced|shortest", "safest, balanced or shortest"],
         "alternatives": ["true|false|[0-9]{1,3}", "true, false or a number"],
+        "guided": ["all|safest", "all or safest"],
+        "details": ["true|false", "true or false"],
         "steps": ["true|false", "true or false"],
         "banner_instructions": ["true|false", "true or false"],
         "voice_instructions": ["true|false", "true or false"],

@@ -11,6 +11,7 @@ declare
     v_form constant text := p_options ->> 'geometries';
     v_has_banners constant boolean := p_options ->> 'banner_instructions' = 'true';
     v_has_voice constant boolean := p_options ->> 'voice_instructions' = 'true';
+    v_has_details constant boolean := p_options ->> 'details' is distinct from 'false';
     v_arrived constant text := core.maneuver_words(p_words, p_maneuvers[v_count], 'at ' || p_goal);
     v_segment core.walk_segment := p_segments[cardinality(p_segments)];
     v_clauses text[];
@@ -70,7 +71,7 @@ begin
                     v_unmarked := v_unmarked + 1;
                 end if;
             end if;
-            continue when v_segment.side_bearings is null and v_own > v_this.segment;
+            continue when not v_has_details or v_segment.side_bearings is null and v_own > v_this.segment;
             v_in := core.whole_bearing(
                 180 + case when v_own > v_this.segment then p_segments[v_own - 1].bearing when v_n > 1 then v_this.bearing_before end);
             v_out := core.whole_bearing(case when v_own > v_this.segment then v_segment.bearing when v_n < v_count then v_this.bearing_after end);
@@ -86,15 +87,19 @@ begin
         v_ends_m := core.rounded(v_until_m, 0.1);
         v_ends_s := core.rounded(v_until_m / p_speed_mps, 0.1);
         v_at := p_segments[v_this.segment].from_at;
-        v_line := st_makeline(array[st_point(v_at[0], v_at[1], 4326)] || p_ends[v_this.segment:v_last]);
-        v_banner_clause := case v_count - v_n
-            when 0 then v_arrived
-            when 1 then core.maneuver_words(p_words, v_next, 'banner ' || p_goal)
-            else v_clauses[v_n + 1]
-        end;
-        v_banner := to_json(coalesce(
-            case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
-            core.capitalised(v_banner_clause)));
+        if v_has_details then
+            v_line := st_makeline(array[st_point(v_at[0], v_at[1], 4326)] || p_ends[v_this.segment:v_last]);
+        end if;
+        if v_has_banners then
+            v_banner_clause := case v_count - v_n
+                when 0 then v_arrived
+                when 1 then core.maneuver_words(p_words, v_next, 'banner ' || p_goal)
+                else v_clauses[v_n + 1]
+            end;
+            v_banner := to_json(coalesce(
+                case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
+                core.capitalised(v_banner_clause)));
+        end if;
         -- A short known part says nothing about the rest of the step.
         v_risk := case when v_known_m > 0 and 2 * v_known_m >= v_until_m - p_segments[v_this.segment].starts_m
             then core.rounded(v_exposure_m / v_known_m, 0.0001) end;
@@ -109,7 +114,7 @@ begin
             ',"isolated_m":', core.rounded(v_isolated_m, 0.1),
             ',"fast_road_m":', coalesce(core.rounded(v_fast_m, 0.1)::text, 'null'),
             ',"unmarked_crossings":', case when v_fast_m is null then 'null' else v_unmarked::text end,
-            ',"geometry":', core.osrm_geometry(v_line, v_form),
+            ',"geometry":', case when v_has_details then core.osrm_geometry(v_line, v_form)::text else '""' end,
             ',"maneuver":', core.osrm_maneuver(v_this, v_at, case when v_n = v_count then v_arrived else v_clauses[v_n] end),
             ',"intersections":[', v_intersections, ']',
             ',"bannerInstructions":' || case when v_has_banners then core.banner_instructions(v_next, v_banner, v_ends_m - v_starts_m) end,

@@ -63,7 +63,9 @@ begin
                 warnings := v_warning;
             end if;
         end if;
-        if p_guidance is not null then
+        if p_guidance is null or p_guidance ->> 'guided' = 'safest' and v_number < any(v_chosen) then
+            v_guidance := null;
+        else
             v_guidance := core.osrm_route(
                 p_trip, v_route, v_snapped.stops,
                 p_guidance || jsonb_build_object('warnings', case when p_trip.is_dark then v_isolated.stretches else '[]' end), v_words);
@@ -76,5 +78,5 @@ end
 $$;
 
 comment on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) is
-'Returns the GeoJSON features of the routes as JSON text, separated by commas, and their warnings. With p_guidance (core.guidance_options), it returns only as many routes as were requested, the profile''s route first, each with its guidance, and OSRM''s waypoints. See core.format_walks for p_is_brief.';
+'Returns the GeoJSON features of the routes as JSON text, separated by commas, and their warnings. With p_guidance (core.guidance_options), it returns only as many routes as were requested, the profile''s route first, with the guidance that was requested, and OSRM''s waypoints. See core.format_walks for p_is_brief.';
 grant execute on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) to saferoute_api;

@@ -1,6 +1,6 @@
 -- Tests the turn-by-turn guidance in the response of safe_routes, which has the format of a Route object of the OSRM
 -- routing engine. Covers its options, legs, annotations and instructions.
-select plan(46);
+select plan(51);
 
 select tests.add_streets();
 
@@ -35,6 +35,27 @@ select json_build_array(array[st_x(p), st_y(p)]) from tests.town_point(p_x, p_y)
 $$;
 
 select ok(pg_temp.ask(null)::text !~ 'guidance|waypoints', 'there is no guidance unless it is asked for');
+select is(pg_temp.ask('{"guided": "all", "details": true}'), pg_temp.ask('true'), 'all walks have details by default');
+select is(
+    pg_temp.ask('{"guided": "safest"}'), pg_temp.ask('true') #- '{features,0,properties,guidance}',
+    'guided=safest leaves out only the guidance of the other walks'
+);
+select is(
+    pg_temp.ask('{"guided": "safest", "profile": "safest"}'),
+    pg_temp.ask('{"profile": "safest"}') #- '{features,1,properties,guidance}',
+    'a walk that follows the safest does not get its guidance'
+);
+select is(
+    pg_temp.ask('{"guided": "safest", "profile": "shortest", "alternatives": false}'),
+    pg_temp.ask('{"profile": "shortest", "alternatives": false}'),
+    'the only walk of a response is guided'
+);
+select results_eq(
+    $$select jsonb_path_query(pg_temp.ask('{"details": false}'), '$.features.properties.guidance.legs.steps[*]')$$,
+    $$select jsonb_path_query(pg_temp.ask('true'), '$.features.properties.guidance.legs.steps[*]')
+        || '{"geometry": "", "intersections": []}'$$,
+    'details=false empties only the line and the intersections of each step'
+);
 select is(pg_temp.ask('false'), pg_temp.ask(null), 'guidance set to false adds no guidance');
 select is(
     pg_temp.ask('true') - 'waypoints' #- '{features,0,properties,guidance}' #- '{features,1,properties,guidance}',
