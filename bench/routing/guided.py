@@ -15,8 +15,14 @@ from bench.routing.trips import AT, GOAL_DISTANCE_M, Trip, choose_trips, porto
 
 ROUNDS = 3
 ONE_WALK = "/route/v1, one walk with steps"
-CONSOLE = "the console's call, all walks with guidance"
+CONSOLE = "the console's call, all walks, the safest with guidance"
 GOALS = {ONE_WALK: "<= 1.5", CONSOLE: "<= 2.5"}
+WITH_VOICE = {"format": "osrm", "voice_instructions": True}
+SAME_WORK = {
+    ONE_WALK: (f"{PEER}, with voice and banners", WITH_VOICE | {"banner_instructions": True}),
+    CONSOLE: (f"{PEER}, with voice and alternatives", WITH_VOICE | {"alternates": 2}),
+}
+"""For each call, the name and the options of the request that asks Valhalla for as much."""
 
 
 def measure() -> list[Result]:
@@ -31,7 +37,7 @@ def measure() -> list[Result]:
 
 
 def compare(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> Iterator[Result]:
-    """Yield, for each call, the round whose ratio to Valhalla is the median."""
+    """Yield, for each call, the median round against Valhalla's plain walk and its same work."""
     # A closed gate can leave a pair without a walk, and a refusal must not count as a fast answer.
     walkable = [trip for trip in trips if services.ask(api, requests(trip)[CONSOLE])[1]]
     _warm_up, *rounds = (one_round(api, peer, walkable) for _ in range(ROUNDS + 1))
@@ -39,6 +45,12 @@ def compare(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> Iterato
         own, other = median_round(rounds, name, PEER)
         against = f"{PEER}, one walk with directions: {other:.2f} ms"
         yield Result(f"2 km, {name}, p50", own, "ms", against, own / other, goal, ROUNDS)
+        same, _ = SAME_WORK[name]
+        own, other = median_round(rounds, name, same)
+        against = f"{same}: {other:.2f} ms"
+        yield Result(
+            f"same work at 2 km, {name}, p50", own, "ms", against, own / other, None, ROUNDS
+        )
 
 
 def one_round(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> dict[str, float]:
@@ -48,6 +60,8 @@ def one_round(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> dict[
         times[PEER].append(ask_valhalla(peer, trip)[0])
         for name, request in requests(trip).items():
             times[name].append(services.ask(api, request)[0])
+        for name, options in SAME_WORK.values():
+            times[name].append(ask_valhalla(peer, trip, **options)[0])
     return {name: median(each) for name, each in times.items()}
 
 

@@ -37,13 +37,14 @@ def valhalla_peer(folder: Path, city_map: Path = PORTO) -> Iterator[Process]:
         yield process
 
 
-def ask_valhalla(peer: Process, trip: Trip) -> tuple[float, float | None]:
+def ask_valhalla(peer: Process, trip: Trip, **options: object) -> tuple[float, float | None]:
+    """Return the milliseconds taken, and the metres of the walk if there is one."""
     ends = [{"lon": lon, "lat": lat} for lon, lat in (trip.start, trip.end)]
     request = {
         "locations": ends,
         "costing": "pedestrian",
         "costing_options": {"pedestrian": {"shortest": True}},
     }
-    peer.tell(request)
+    peer.tell(request | options)
     milliseconds, metres = json.loads(peer.hear())
     return milliseconds, metres

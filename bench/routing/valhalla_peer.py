@@ -15,6 +15,14 @@ import valhalla
 from valhalla.config import get_config
 
 
+def length_of(answer: str) -> float:
+    """Return the metres of the first walk, from a response in Valhalla's format or in OSRM's."""
+    found = json.loads(answer)
+    if "routes" in found:
+        return float(found["routes"][0]["distance"])
+    return 1000 * float(found["trip"]["summary"]["length"])
+
+
 def main(pbf: str, folder: Path) -> None:
     settings = get_config(tile_extract="", tile_dir=folder)
     settings["mjolnir"]["concurrency"] = 2
@@ -31,7 +39,7 @@ def main(pbf: str, folder: Path) -> None:
         except RuntimeError:
             answer = None
         milliseconds = 1000 * (time.perf_counter() - start)
-        metres = answer and 1000 * json.loads(answer)["trip"]["summary"]["length"]
+        metres = answer and length_of(answer)
         print(json.dumps([milliseconds, metres]), flush=True)
 
 
