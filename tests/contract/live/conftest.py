@@ -200,6 +200,8 @@ def join(town: Town) -> Iterator[Callable[..., Client]]:
             connection = stack.enter_context(
                 connect(
                     f"{at.url}/live",
+                    # Its pings draw from `random` in a thread, which Hypothesis rejects.
+                    ping_interval=None,
                     additional_headers=headers or (bearer(sub=person) if person else {}),
                     compression=None,
                     open_timeout=PATIENCE_S,
