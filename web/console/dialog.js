@@ -9,14 +9,22 @@ import { reason, t } from "./words.js";
  * @param {string} title
  * @param {(Node | string)[]} content
  * @param {{label: string, value?: string, isMain?: boolean}[]} buttons
+ * @param {() => boolean} mayClose Returns false to keep the dialog open.
  * @returns {Promise<string>}
  */
-export function showDialog(title, content, buttons) {
+export function showDialog(title, content, buttons, mayClose = () => true) {
+  // A field that lost the focus would close its list of results, and so move the button away before the click.
+  const onmousedown = (/** @type {Event} */ event) => event.preventDefault();
   const choices = buttons.map(({ label, value = "", isMain }) =>
-    make("button", { type: "button", class: isMain ? "first" : null, onclick: () => dialog.close(value) }, label),
+    make(
+      "button",
+      { type: "button", class: isMain ? "first" : null, onmousedown, onclick: () => mayClose() && dialog.close(value) },
+      label,
+    ),
   );
   const heading = make("h2", { tabindex: "-1", autofocus: true }, title);
   const dialog = make("dialog", { "aria-label": title }, heading, content, make("div", { class: "stack" }, choices));
+  dialog.oncancel = (event) => mayClose() || event.preventDefault();
   document.body.append(dialog);
   dialog.showModal();
   return new Promise((resolve) => {

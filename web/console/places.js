@@ -16,6 +16,7 @@ export class PlaceField {
   #list;
   #near;
   #onplace;
+  #nothingFound;
   /** @type {any[]} */
   #found = [];
   #active = -1;
@@ -27,13 +28,17 @@ export class PlaceField {
 
   /**
    * @param {string} id The input's id. Its list is `${id}-list`.
-   * @param {{near: () => {lon: number, lat: number} | null | undefined, onplace: (place: Place | null) => unknown}} options
+   * @param {object} options
+   * @param {() => {lon: number, lat: number} | null | undefined} options.near
+   * @param {(place: Place | null, result?: any) => unknown} options.onplace Also gets the result of search_places, if she chose one.
+   * @param {string} [options.nothingFound]
    */
-  constructor(id, { near, onplace }) {
+  constructor(id, { near, onplace, nothingFound }) {
     this.#input = inputById(id);
     this.#list = byId(`${id}-list`);
     this.#near = near;
     this.#onplace = onplace;
+    this.#nothingFound = nothingFound;
     this.#input.addEventListener("input", () => {
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.#search(), PAUSE_MS);
@@ -50,12 +55,12 @@ export class PlaceField {
     }
   }
 
-  /** @param {Place | null} place */
-  set(place) {
+  /** @param {Place | null} place @param {any} [result] */
+  set(place, result) {
     this.place = place;
     this.#input.value = place?.name ?? "";
     this.#close();
-    this.#onplace(place);
+    this.#onplace(place, result);
   }
 
   /**
@@ -71,6 +76,12 @@ export class PlaceField {
     }
   }
 
+  /** Show the results for the typed text again. */
+  reopen() {
+    this.#input.focus();
+    this.#search();
+  }
+
   async #search() {
     const query = this.#input.value.trim();
     this.#request?.abort();
@@ -81,7 +92,7 @@ export class PlaceField {
     this.#request = new AbortController();
     const { signal } = this.#request;
     const { lon, lat } = this.#near() ?? {};
-    let whyEmpty = t("no_place");
+    let whyEmpty = this.#nothingFound ?? t("no_place");
     try {
       this.#found = await rpc("search_places", { query, lon, lat }, { bearer: null, signal });
     } catch (error) {
@@ -115,9 +126,10 @@ export class PlaceField {
     );
   }
 
-  /** @param {Place} place */
-  #choose({ name, lon, lat }) {
-    this.set({ name, lon, lat });
+  /** @param {Place} result */
+  #choose(result) {
+    const { name, lon, lat } = result;
+    this.set({ name, lon, lat }, result);
     // On a touch screen, drop the focus to close the on-screen keyboard.
     if (matchMedia("(pointer: coarse)").matches) {
       this.#input.blur();

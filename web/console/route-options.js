@@ -2,7 +2,7 @@
 // The dialog "Options", in which the walker sets her wishes for every route.
 
 import { showDialog } from "./dialog.js";
-import { byId, make, say } from "./dom.js";
+import { byId, inputById, make, say } from "./dom.js";
 import { rowButton } from "./forms.js";
 import { PlaceField } from "./places.js";
 import { preference, recall, remember } from "./preferences.js";
@@ -13,6 +13,10 @@ import { distance, speed, t } from "./words.js";
 const MOST_PLACES = 10;
 const RADII_M = [50, 100, 200, 500, 1000];
 const USUAL_RADIUS_M = 100;
+/** The kinds of search results that reach far beyond their one position. */
+const WIDE_KINDS = new Set(
+  "street postcode city town village hamlet borough suburb quarter neighbourhood city_block residential park garden cemetery university".split(" "),
+);
 
 const choices = () => [...Object.values(wishes()), preference("avoidSteps") && !preference("stepFree")];
 
@@ -42,6 +46,12 @@ function checkbox(key, title, explanation) {
   return make("label", { class: "option" }, input, words);
 }
 
+/** Say why a circle may miss what she meant, or return "". @param {import("./wishes.js").AvoidedPlace} place */
+function doubtAbout({ kind = "", missing_house_number: number, notice }) {
+  const mismatch = number ? t("no_house_number", { number }) : notice;
+  return [mismatch, WIDE_KINDS.has(kind) && t("keep_away_one_point")].filter(Boolean).join(" · ");
+}
+
 /** @param {import("./wishes.js").AvoidedPlace} place */
 function placeRow(place) {
   // Read the list again at each change, because another tab may have added to it.
@@ -58,7 +68,9 @@ function placeRow(place) {
     byId("keep-away-title").focus();
   };
   const radius = make("select", { "aria-label": `${t("keep_away_radius")}: ${place.name}`, onchange }, radii);
-  return make("li", {}, make("strong", {}, place.name), radius, rowButton(t("remove"), place.name, remove));
+  const doubt = doubtAbout(place);
+  const warning = make("p", { class: "trouble", role: "alert", hidden: !doubt }, doubt);
+  return make("li", {}, make("strong", {}, place.name), radius, rowButton(t("remove"), place.name, remove), warning);
 }
 
 /** @param {import("./geometry.js").Point} a @param {import("./geometry.js").Point} b */
@@ -70,8 +82,9 @@ function drawPlaces() {
   byId("keep-away-field").hidden = places.length >= MOST_PLACES;
 }
 
-/** @param {import("./places.js").Place} place */
-function addPlace(place) {
+/** @param {Omit<import("./wishes.js").AvoidedPlace, "radius_m">} result A result of search_places. */
+function addPlace({ name, lon, lat, kind, missing_house_number, notice }) {
+  const place = { name, lon, lat, kind, missing_house_number, notice };
   const places = avoidedPlaces();
   if (places.length < MOST_PLACES && !places.some((other) => isSame(other, place))) {
     save("keepAway", [...places, { ...place, radius_m: USUAL_RADIUS_M }]);
@@ -79,7 +92,18 @@ function addPlace(place) {
   drawPlaces();
 }
 
+/** Warn of a place that she typed but did not choose. She may leave at the second try, because the dialog covers SOS. @param {PlaceField} field */
+function mayLeave(field) {
+  if (!inputById("keep-away").value.trim() || !byId("keep-away-unsaved").hidden) {
+    return true;
+  }
+  say(byId("keep-away-unsaved"), t("keep_away_not_added"));
+  field.reopen();
+  return false;
+}
+
 function placesSection() {
+  const unsaved = make("p", { id: "keep-away-unsaved", class: "trouble", role: "alert", hidden: true });
   const input = make("input", {
     id: "keep-away",
     role: "combobox",
@@ -91,9 +115,10 @@ function placesSection() {
     "aria-expanded": "false",
     "aria-autocomplete": "list",
     "aria-controls": "keep-away-list",
+    oninput: () => say(unsaved, ""),
   });
   const results = make("ul", { id: "keep-away-list", role: "listbox", "aria-label": t("streets"), hidden: true });
-  const field = make("div", { id: "keep-away-field" }, input, results);
+  const field = make("div", { id: "keep-away-field" }, unsaved, input, results);
   // On a small screen, the results would otherwise open below the dialog's edge.
   new ResizeObserver(() => results.hidden || field.scrollIntoView()).observe(results);
   return [
@@ -117,14 +142,15 @@ export async function chooseOptions(near) {
     checkbox("avoidSteps", t("avoid_steps"), t("avoid_steps_more")),
     ...placesSection(),
   ];
-  const closed = showDialog(t("options"), content, [{ label: t("done"), isMain: true }]);
-  const onplace = (/** @type {import("./places.js").Place | null} */ place) => {
+  const closed = showDialog(t("options"), content, [{ label: t("done"), isMain: true }], () => mayLeave(field));
+  const onplace = (/** @type {unknown} */ place, /** @type {any} */ result) => {
     if (place) {
-      addPlace(place);
+      addPlace(result);
+      say(byId("keep-away-unsaved"), "");
       field.set(null);
     }
   };
-  const field = new PlaceField("keep-away", { near, onplace });
+  const field = new PlaceField("keep-away", { near, onplace, nothingFound: t("keep_away_no_place") });
   drawPlaces();
   await closed;
   drawOptionCount();

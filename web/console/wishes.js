@@ -3,7 +3,7 @@
 
 import { preference, recallList } from "./preferences.js";
 
-/** @typedef {{name: string, lon: number, lat: number, radius_m: number}} AvoidedPlace */
+/** @typedef {{name: string, lon: number, lat: number, radius_m: number, kind?: string, missing_house_number?: string, notice?: string}} AvoidedPlace */
 
 /** The paces on offer, in metres per second. */
 export const PACES = { very_slow: 0.6, slow: 1, usual: 1.33, fast: 1.6 };

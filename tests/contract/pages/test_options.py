@@ -103,6 +103,48 @@ async def test_options_that_leave_no_route_are_named_and_can_be_changed(phone: P
     await expect(phone.button("Start")).to_be_visible()
 
 
+async def test_a_place_that_was_typed_but_not_chosen_is_not_dropped_silently(phone: Phone) -> None:
+    page = phone.page
+    await page.goto(phone.url + TRIP)
+    await phone.tap("Options")
+    field = page.get_by_role("combobox", name="Keep away from")
+    warning = page.get_by_text("has not been added yet")
+    await field.fill("38.9, -77.03")
+    await phone.tap("Done")
+    await expect(warning).to_be_in_viewport()
+    await page.locator("#keep-away-list").get_by_role("option").click()
+    await expect(page.get_by_role("dialog").get_by_role("alert")).to_have_count(0)
+
+    await field.fill("Xyzzy")
+    await field.press("Escape")
+    await expect(page.get_by_text("Nothing found. Try a nearby house")).to_be_visible()
+    await expect(warning).to_be_in_viewport()
+    await phone.check("options-6-not-added")
+    await phone.tap("Done")
+    await expect(page.get_by_role("dialog")).to_have_count(0)
+    await expect(phone.button("Options 1")).to_be_visible()
+
+
+@pytest.mark.parametrize("number", ["", "9999 "])
+async def test_a_street_keeps_a_warning_that_only_one_spot_is_avoided(
+    town: Town, phone: Phone, number: str
+) -> None:
+    page = phone.page
+    street = town.one("select max(name) from core.road_edges")
+    await page.goto(phone.url + TRIP)
+    await phone.tap("Options")
+    await page.get_by_role("combobox", name="Keep away from").fill(number + street)
+    await page.locator("#keep-away-list").get_by_role("option").first.click()
+    warning = page.locator("#keep-away-places").get_by_role("alert")
+    await expect(warning).to_be_in_viewport()
+    await page.get_by_label(f"Distance: {street}").select_option("200")
+    await page.reload()
+    await phone.tap("Options 1")
+    await expect(warning).to_contain_text("not the whole street")
+    assert ("No. 9999 is not on the map" in await warning.inner_text()) is bool(number)
+    await phone.check("options-7-street")
+
+
 async def test_signing_out_deletes_the_places(phone: Phone) -> None:
     await store_places(phone, [HOME], 100)
     await phone.sign_in()
