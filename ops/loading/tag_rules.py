@@ -38,6 +38,13 @@ class TagSet(dict[str, set[str]]):
                 return True
         return False
 
+    def matches_part(self, tags: Tags) -> bool:
+        """Like `matches`, but one value of a list such as "gate;stile" is enough."""
+        for key in self:
+            if (value := tags.get(key)) and self[key] & {"*", *map(str.strip, value.split(";"))}:
+                return True
+        return False
+
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Rules:
@@ -52,6 +59,7 @@ class Rules:
     forbidden: Values
     customers: TagSet
     fee: TagSet
+    no_fee: Values
     right_of_way: TagSet
     winter_only: TagSet
     motor_road: TagSet
@@ -75,12 +83,14 @@ class Rules:
     enclosed: TagSet
     grounds: TagSet
     private_grounds: TagSet
+    usually_restricted: TagSet
     for_vehicles: TagSet
     mall: TagSet
     place_of_help: TagSet
     obstacle: TagSet
     open_building: Values
     lift: TagSet
+    out_of_order: TagSet
     conveyor: TagSet
     steps: TagSet
     wheelchair_ramp: TagSet
@@ -108,6 +118,8 @@ class Rules:
 
     deepest_ford_m: float
     highest_kerb_m: float
+    narrowest_passage_m: float
+    ample_passage_m: float
     longest_underpass_m: float
     longest_busy_underpass_m: float
     expressway_kmh: float

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from ops.loading.streets import hazards, steps, walkable
+from ops.loading.streets.features import Way
 from ops.loading.streets.walkable import TIMED, TimedTags
 from ops.loading.tag_rules import Rules
 
@@ -12,7 +13,7 @@ def keys(rules: Rules) -> set[str]:
     """Return the keys of which a node needs one to be of interest to `Barriers.add`."""
     return {
         *("barrier", "entrance", "door", "exit", "access", "foot", "ford", *TIMED),
-        *("highway", "crossing", "railway", "kerb", "kerb:height", "step_count"),
+        *("highway", "crossing", "railway", "kerb", "kerb:height", "step_count", "disused:highway"),
         *(*rules.steps, *rules.stile, *rules.ladder, *rules.narrow, *rules.lift),
         *(*rules.raised_kerb, *rules.low_kerb),
     }
@@ -28,6 +29,8 @@ class Barriers:
     for_customers: list[int] = field(default_factory=list)
     for_wheels: dict[int, int] = field(default_factory=dict)
     """These stop a wheelchair. Each has its index in `steps.BARRIERS`."""
+    doubtful: set[int] = field(default_factory=set)
+    """These may stop a wheelchair, so a way through them is not known to be step-free."""
     timed: dict[int, TimedTags] = field(default_factory=dict)
     doors: list[int] = field(default_factory=list)
     """These lead into a building."""
@@ -57,6 +60,8 @@ class Barriers:
             self.for_wheels[node] = steps.BARRIERS.index(kind)
             if is_crossing or (kind == "kerb" and not is_passage):
                 self.of_paths.append(node)
+        elif is_passage and steps.is_doubtful(tags, rules):
+            self.doubtful.add(node)
         elif steps.is_kerb_low(tags, rules):
             self.low_kerbs[node] = 2 if is_crossing else 1
 
@@ -69,12 +74,23 @@ class Barriers:
         if walkable.closes(tags, rules) and not walkable.opens_at_times(tags, rules):
             (self.private if walkable.is_private_gate(tags, rules) else self.closed).append(node)
             return
-        if hours := walkable.hours(tags, rules):
+        hours = walkable.hours(tags, rules)
+        # The season of a bollard or a boom is the time in which it stops cars.
+        if barrier is None or barrier in rules.gate:
+            hours = walkable.with_season(hours, tags)
+        if hours:
             self.timed[node] = hours
         if walkable.is_for_customers(tags, rules) or walkable.charges(tags, rules):
             self.for_customers.append(node)
             if barrier and barrier not in rules.gate:
                 self.of_paths.append(node)
+
+    def casts_doubt(self, way: Way, nodes: Iterable[int]) -> bool:
+        """Return whether a way leads through a node that may stop a wheelchair."""
+        if way.is_area:
+            return False
+        met = self.doubtful.intersection(nodes)
+        return bool(met.difference(self.doors) if met and way.is_sidewalk else met)
 
     def admit_residents(self, nodes: Iterable[int], rules: Rules) -> None:
         """Make gates that are private at night private all day: closures bind residents too."""

@@ -83,7 +83,7 @@ def _parks(streets: Streets, rules: Rules) -> Iterator[tuple[int, None, TimedTag
     lon, lat = places.T
     reach = streets.length_m[edges] / (110_000 * np.cos(np.radians(lat)))
     left, bottom, right, top = lon - reach, lat - reach, lon + reach, lat + reach
-    for (hours, _), area, is_enclosed in streets.grounds:
+    for (hours, _, _), area, is_enclosed in streets.grounds:
         if not hours:
             continue
         west, south, east, north = area.bounds

@@ -40,6 +40,8 @@ class Entry(NamedTuple):
 
     hours: TimedTags | None
     admits: Literal["everybody", "customers", "residents"]
+    is_assumed: bool = False
+    """Whether only the kind of grounds suggests this, so that their streets stay public."""
 
 
 @dataclass(slots=True)

@@ -34,7 +34,7 @@ def is_enclosed(tags: Tags, rules: Rules) -> bool:
     """Return whether an area's own tags show that it can be locked."""
     if tags.get("building"):
         return rules.mall.matches(tags)
-    if tags.get("fee") == "yes" and any(map(tags.get, ("tourism", "historic"))):
+    if any(map(tags.get, ("tourism", "historic"))) and walkable.charges(tags, rules):
         return True
     return (
         is_fence(tags, rules) or rules.enclosed.matches(tags) or rules.private_grounds.matches(tags)
@@ -43,7 +43,9 @@ def is_enclosed(tags: Tags, rules: Rules) -> bool:
 
 def keys(rules: Rules) -> set[str]:
     """Return the keys of which an area needs one to have an `entry`."""
-    return {*walkable.TIMED, "access", "foot", *rules.customers, *rules.fee, *rules.private_grounds}
+    return {*walkable.TIMED, "seasonal", "access", "foot"}.union(
+        rules.customers, rules.fee, rules.private_grounds, rules.usually_restricted
+    )
 
 
 def entry(tags: Tags, rules: Rules, *, is_fenced: bool) -> Entry | None:
@@ -58,7 +60,13 @@ def entry(tags: Tags, rules: Rules, *, is_fenced: bool) -> Entry | None:
         is_paid = walkable.is_for_customers(tags, rules) or walkable.charges(tags, rules)
         if is_paid and not rules.for_vehicles.matches(tags):
             return Entry(hours, "customers")
+        if rules.usually_restricted.matches(tags) and not _is_open_to_all(tags, rules):
+            return Entry(hours, "customers", is_assumed=True)
     return Entry(hours, "everybody") if hours else None
+
+
+def _is_open_to_all(tags: Tags, rules: Rules) -> bool:
+    return walkable.is_free(tags.get("fee"), rules) or walkable.is_public(tags, rules)
 
 
 def _is_private(tags: Tags, rules: Rules) -> bool:
@@ -70,14 +78,16 @@ def _is_private(tags: Tags, rules: Rules) -> bool:
 def _hours(tags: Tags, rules: Rules) -> TimedTags | None:
     """Return the hours that an area passes on if it is a park or enclosed, or None."""
     found = {key: value for key in walkable.TIMED if (value := tags.get(key))}
-    if not found or rules.place_of_help.matches(tags):
+    if not (found or tags.get("seasonal")) or rules.place_of_help.matches(tags):
         return None
     # A passage under a house stays open when the shop in that house closes.
     if tags.get("building") and not (is_enclosed(tags, rules) or rules.park.matches(tags)):
         return None
+    if not found:
+        return walkable.with_season(None, tags)
     if rules.park.matches(tags) or found.keys() != {"opening_hours"}:
         found |= {key: value for key in ("access", "foot") if (value := tags.get(key))}
-    return TimedTags(tuple(found.items()))
+    return walkable.with_season(TimedTags(tuple(found.items())), tags)
 
 
 def edges_within(
@@ -108,10 +118,10 @@ def _belongs_to(way: Way, area: Grounds, rules: Rules) -> bool:
     """Return whether a way within the outline is part of the grounds, and not a public one."""
     if way.level or way.highway.removesuffix("_link") in rules.through_road:
         return False
+    is_minor = (way.highway in rules.path or way.highway == "service") and not way.is_sidewalk
+    if area.entry.is_assumed and not is_minor:
+        return False
     if area.is_enclosed:
         # A zoo's paths often have foot=yes, which does not spare anybody the ticket.
         return not way.is_public or area.entry.admits == "customers"
-    is_minor = way.highway in rules.path or way.highway == "service"
-    return not way.is_public and (
-        area.entry.admits == "residents" or (is_minor and not way.is_sidewalk)
-    )
+    return not way.is_public and (area.entry.admits == "residents" or is_minor)

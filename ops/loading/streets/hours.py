@@ -31,7 +31,7 @@ _DATE = re.compile(rf"{_YEAR.pattern}|\b(?:{_MONTH}) ?\d\d?\b(?![:.]\d)", re.I)
 
 def has_dates(tags: Tags) -> bool:
     """Return whether the hours name a year, or a day of a month."""
-    return any(_DATE.search(tags.get(key) or "") for key in TIMED)
+    return any(_DATE.search(tags.get(key) or "") for key in (*TIMED, "seasonal"))
 
 
 class Hours:
@@ -97,7 +97,7 @@ class _Period:
             values = {key: value for bit, (key, value, _) in enumerate(timed) if case >> bit & 1}
             closes[case] = is_closed(_At(tags, values), self._rules)
         closed = closes[holding]
-        if opening := tags.get("opening_hours"):
+        for opening in filter(None, map(tags.get, ("opening_hours", "seasonal"))):
             open_minutes = self._minutes(opening)
             if open_minutes is not None:
                 closed |= ~open_minutes

@@ -166,10 +166,12 @@ class MapReader:
             return
         self._reasons.pop(number, None)
         self._line_of[number] = self.lines.add(way.nodes, found)
+        nodes = self.lines.node[len(self.lines.node) - self.lines.sizes[-1] :]
+        if found.is_step_free_known and self.barriers.casts_doubt(found, nodes):
+            self.lines.ways[-1] = found._replace(is_step_free_known=False)
         if found.is_area:
             self._add_area(tags, found, None, (number,))
         elif self.barriers.timed and found.highway in ("residential", "living_street"):
-            nodes = self.lines.node[len(self.lines.node) - len(way.nodes) :]
             self.barriers.admit_residents(nodes, self._rules)
 
     def _has_low_kerbs(self, way: Any) -> bool:

@@ -1,5 +1,7 @@
 """Decide from OSM tags what stops a wheelchair or a pram, and what carries a walker."""
 
+import math
+
 from ops.loading.streets import walkable
 from ops.loading.streets.hazards import metres
 from ops.loading.tag_rules import Rules, Tags
@@ -27,28 +29,53 @@ def barrier(tags: Tags, rules: Rules, *, crosses_kerb: bool = True) -> str | Non
         return "escalator"
     if _has_steps(tags, rules) and not rules.wheelchair_ramp.matches(tags):
         return "steps"
-    if rules.stile.matches(tags):
+    if rules.stile.matches_part(tags):
         return "stile"
-    if rules.ladder.matches(tags):
+    if rules.ladder.matches_part(tags):
         return "ladder"
     if crosses_kerb and is_kerb_low(tags, rules) is False:
         return "kerb"
+    if _is_broken_lift(tags, rules):
+        return "unfit"
     if rules.fit_for_wheels.matches(tags):
         return None
-    if rules.narrow.matches(tags):
+    if rules.narrow.matches_part(tags) or _clear_width_m(tags, rules) < rules.narrowest_passage_m:
         return "narrow"
-    return "unfit" if rules.unfit_for_wheels.matches(tags) else None
+    return "unfit" if rules.unfit_for_wheels.matches_part(tags) else None
+
+
+def _is_broken_lift(tags: Tags, rules: Rules) -> bool:
+    if rules.lift.matches(tags):
+        return rules.out_of_order.matches(tags) or rules.not_in_use.matches(tags)
+    return tags.get("disused:highway") in rules.lift.get("highway", ())
+
+
+def _clear_width_m(tags: Tags, rules: Rules) -> float:
+    """Return the width of a way, a door or the gap in a barrier; infinity if it is not tagged."""
+    keys = ["maxwidth:physical", "door:width", "opening"]
+    kind = tags.get("barrier")
+    if kind:
+        keys.append("maxwidth")
+    # The width of a bollard or a block is its own, and not that of the gap beside it.
+    if not kind or kind in rules.gate:
+        keys += ["width", "est_width"]
+    least = math.inf
+    for text in filter(None, map(tags.get, keys)):
+        # Feet and inches add up, as in 2'6".
+        width = sum(metres(text)) if "'" in text or "ft" in text else min(metres(text), default=0)
+        least = min(least, width or math.inf)
+    return least
 
 
 def _has_steps(tags: Tags, rules: Rules) -> bool:
-    return rules.steps.matches(tags) or tags.get("step_count") not in (None, "0", "no")
+    return rules.steps.matches_part(tags) or tags.get("step_count") not in (None, "0", "no")
 
 
 def is_kerb_low(tags: Tags, rules: Rules) -> bool | None:
     """Return whether wheels can pass a kerb, or None if the tags show no kerb."""
-    is_kerb = tags.get("barrier") == "kerb"
+    is_kerb = "kerb" in (tags.get("barrier") or "")
     height = tags.get("kerb:height") or (is_kerb and tags.get("height")) or tags.get("kerb")
-    if rules.raised_kerb.matches(tags):
+    if rules.raised_kerb.matches_part(tags):
         return False
     if height and (found := metres(height)):
         return max(found) <= rules.highest_kerb_m
@@ -63,4 +90,12 @@ def is_known_as_fit(tags: Tags, rules: Rules) -> bool:
         return True
     if walkable.is_crossing(tags) and not is_kerb_low(tags, rules):
         return False
-    return rules.smooth.matches(tags) and not rules.doubtful_for_wheels.matches(tags)
+    return rules.smooth.matches(tags) and not is_doubtful(tags, rules)
+
+
+def is_doubtful(tags: Tags, rules: Rules) -> bool:
+    """Return whether a way, a door or a barrier may stop some wheelchairs."""
+    return not rules.fit_for_wheels.matches(tags) and (
+        rules.doubtful_for_wheels.matches_part(tags)
+        or _clear_width_m(tags, rules) < rules.ample_passage_m
+    )

@@ -214,10 +214,18 @@ def is_public(tags: Tags, rules: Rules) -> bool:
 
 def charges(tags: Tags, rules: Rules, *, is_road: bool = False) -> bool:
     """Return whether walkers must pay. The plain toll or fee of a road is for vehicles."""
-    own = {key: value for key in rules.fee if key.endswith(":foot") and (value := tags.get(key))}
-    if own or is_road:
-        return rules.fee.matches(own)
-    return tags.get("fee") != "no" and rules.fee.matches(tags)
+    found = {key: value for key in rules.fee if (value := tags.get(key))}
+    own = {key: value for key, value in found.items() if key.endswith(":foot")}
+    if own or is_road or is_free(tags.get("fee"), rules):
+        found = own
+    return any(
+        rules.fee.matches({key: found[key]}) and not is_free(found[key], rules) for key in found
+    )
+
+
+def is_free(fee: str | None, rules: Rules) -> bool:
+    """Return whether a value such as "no" or "0.00 EUR" says that nobody has to pay."""
+    return fee is not None and (fee.lower() in rules.no_fee or bool(_ZERO.fullmatch(fee)))
 
 
 def _is_hard(tags: Tags, rules: Rules) -> bool:
@@ -328,10 +336,21 @@ def season(tags: Tags, rules: Rules) -> TimedTags | None:
     return TimedTags((("opening_hours", named.replace(";", ",")),))
 
 
+def with_season(usual: TimedTags | None, tags: Tags) -> TimedTags | None:
+    """Add the season of a gate or of grounds, if they name one, to their usual hours."""
+    named = tags.get("seasonal")
+    # The season of a pond or a marsh is that of its water.
+    is_water = tags.get("natural") in ("water", "wetland") or tags.get("intermittent") == "yes"
+    if not named or named in ("yes", "no") or is_water:
+        return usual
+    return TimedTags((*(usual.pairs if usual else ()), ("seasonal", named.replace(";", ","))))
+
+
 _NUMBERED = {"trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "road"}
 _ONEWAY = {"yes": 1, "true": 1, "1": 1, "-1": -1, "reverse": -1}
 _BELOW, _ABOVE = re.compile(r"-[\d.]+(;-[\d.]+)*"), re.compile(r"[1-9]\d*")
 _FLOOR = re.compile(r"-?\d{1,3}(\.\d{1,3})?")
+_ZERO = re.compile(r"\D*0([.,]0+)?\D*")
 _CONVEYING = {"forward": 1, "backward": -1}
 _CLAUSE = re.compile(r"([^@;()]+)@\s*(?:\(((?:[^()]|\([^()]*\))*)\)|([^;@]+))")
 _HOURS = set(TIMED)

@@ -12,6 +12,7 @@ from tests.support.sketch import Sketch
 
 PATH, STREET = "highway=footway", "highway=residential"
 CROSSING = f"{PATH}|footway=crossing|surface=asphalt"
+PAVED = f"{PATH}|surface=asphalt"
 # A scene is a way of 100 m, and the tags of the node in its middle.
 AT_A_POINT = {
     (PATH, "barrier=stile"): "stile",
@@ -24,8 +25,18 @@ AT_A_POINT = {
     (PATH, "barrier=kissing_gate"): "narrow",
     (PATH, "barrier=turnstile|fee=yes"): "narrow",
     (PATH, "highway=elevator|wheelchair=no"): "unfit",
+    (PATH, "highway=elevator|wheelchair=yes|operational_status=closed"): "unfit",
+    (PATH, "highway=elevator|disused=yes"): "unfit",
+    (PATH, "disused:highway=elevator"): "unfit",
+    (PATH, "door=revolving"): "narrow",
+    (PATH, "barrier=bollard|maxwidth:physical=0.5"): "narrow",
+    (PATH, "barrier=gate|width=60 cm"): "narrow",
+    (PATH, "barrier=gate;stile"): "stile",
+    (PATH, "barrier=bollard; kerb"): "kerb",
 }
 ALL_ALONG = {
+    (f"{PAVED}|width=0.4", ""): "narrow",
+    (f"{PATH}|surface=asphalt;sand", ""): "unfit",
     ("highway=steps|ramp=yes", ""): "steps",
     ("highway=steps|conveying=yes", ""): "escalator",
     (f"{CROSSING}|kerb=raised", ""): "kerb",
@@ -42,6 +53,15 @@ IS_KNOWN = {
     ("highway=steps|ramp:wheelchair=yes", ""): True,
     (CROSSING, "barrier=kerb|kerb=lowered"): False,
     (CROSSING, "highway=crossing|kerb=lowered"): True,
+    (PAVED, "barrier=bollard|width=0.2"): True,
+    (PAVED, "door=revolving|wheelchair=yes"): True,
+    (PAVED, "highway=elevator"): True,
+    (PAVED, "barrier=chain"): False,
+    (PAVED, "door=hinged|width=2 ft 8 in"): False,
+    (PAVED, "entrance=yes|wheelchair=limited"): False,
+    (f"{PAVED}|footway=sidewalk", "entrance=yes|wheelchair=limited"): True,
+    (f"{PAVED}|width=0.8", ""): False,
+    (f"{PAVED}|width=0", ""): True,
 }
 FACTS = {
     (f"{STREET}|sidewalk=separate", ""): ("has_separate_sidewalk", {True}),

@@ -60,6 +60,10 @@ FOR_CUSTOMERS = {
     "toll path": short_cut(f"{PATH}|toll=yes"),
     "garden with a fee": area("leisure=garden|fee=yes"),
     "zoo with a fee": grounds("tourism=zoo|fee=yes", f"{PATH}|foot=yes"),
+    "park with a price": area("leisure=park|fee=0.50 EUR"),
+    "zoo": area("tourism=zoo", f"{PATH}|foot=yes"),
+    "theme park": area("tourism=theme_park"),
+    "building site": area("landuse=construction"),
     "camp site": area("tourism=camp_site|access=customers", "highway=service"),
     "private hospital": area("amenity=hospital|barrier=fence|access=private"),
 }
@@ -70,6 +74,7 @@ FOR_RESIDENTS = {
     "private fence": area("barrier=fence|access=private"),
     "private garden with hours": grounds("leisure=garden|access=private"),
     "closed factory": area("landuse=industrial|access=no", "highway=service"),
+    "gated estate": area("landuse=residential|residential=gated", STREET),
     "for members": short_cut(f"{PATH}|access=members"),
 }
 OPEN_MONTHS = {
@@ -82,6 +87,12 @@ OPEN_MONTHS = {
     f"{PATH}|access=no|access:conditional=yes @ (summer)": {7},
     f"{STREET}|ice_road=yes": {1},
     f"{STREET}|winter_road=yes": {1},
+}
+IN_SUMMER = {
+    "summer gate": door("barrier=gate|seasonal=summer"),
+    "summer gate with hours": door("barrier=gate|seasonal=summer" + HOURS),
+    "summer park": area("leisure=park|seasonal=spring;summer"),
+    "summer zoo with hours": grounds("tourism=zoo|fee=no|seasonal=May-Oct"),
 }
 CLOSED = {
     **FOR_CUSTOMERS,
@@ -100,14 +111,14 @@ CLOSED = {
     "bridleway": [ROUND, ("highway=bridleway", ACROSS)],
 }
 CLOSED_AT_NIGHT = {
-    "zoo": grounds("tourism=zoo"),
-    "service road of a theme park": grounds("tourism=theme_park", "highway=service"),
+    "free zoo": grounds("tourism=zoo|fee=no"),
+    "service road of a theme park": grounds("tourism=theme_park|fee=no", "highway=service"),
     "walled castle": grounds("historic=castle|barrier=wall"),
     "mall": grounds("shop=mall|building=retail", "highway=corridor"),
     "school with a gate": [*grounds("amenity=school"), ("barrier=gate", [(50, 0)])],
     "end of a long path": [
         *door(""),
-        ("tourism=zoo" + HOURS, [(9, -50), (60, -50), (60, 50), (9, 50), (9, -50)]),
+        ("tourism=zoo|fee=no" + HOURS, [(9, -50), (60, -50), (60, 50), (9, 50), (9, -50)]),
     ],
     "door": door("door=hinged|locked:conditional=yes @ (18:00-09:00)"),
     "cycle path with hours": [
@@ -129,6 +140,13 @@ OPEN = {
         *short_cut(PATH),
         ("landuse=military", [(50, 1), (250, 1), (250, -99), (50, -99), (50, 1)]),
     ],
+    "garden for a donation": area("leisure=garden|fee=donation"),
+    "price of nothing": short_cut(f"{PATH}|toll=no|charge=0.00 EUR"),
+    "street through a building site": area("landuse=construction", STREET),
+    "sidewalk in a building site": area("landuse=construction", f"{PATH}|footway=sidewalk"),
+    "public path in a building site": area("landuse=construction", f"{PATH}|foot=yes"),
+    "seasonal bollard": door("barrier=bollard|seasonal=Dec 24"),
+    "seasonal marsh": area("leisure=nature_reserve|natural=wetland|seasonal=Dec 24"),
     "main entrance": door("entrance=main"),
     "cycle path": [ROUND, ("highway=cycleway", ACROSS)],
     "open campus": grounds("amenity=university"),
@@ -151,6 +169,7 @@ SCENES: dict[str, Scene] = {
     **CLOSED,
     **CLOSED_AT_NIGHT,
     **OPEN,
+    **IN_SUMMER,
     **{tags: short_cut(tags) for tags in OPEN_MONTHS},
     "staff gate": [*area("tourism=zoo|fee=yes"), (GATE, [(50, 0)])],
     "staff road": [ROUND, (DRIVE, ACROSS[:2]), (f"{PATH}|access=customers", ACROSS[1:])],
@@ -263,6 +282,14 @@ def test_a_way_is_taken_only_in_its_season(shortest_m, scene) -> None:
     for month in (1, 4, 7):
         day = (date(FIRST.year + 1, month, 15) - FIRST).days
         assert shortest_m(scene, day=day) == (320 if month in OPEN_MONTHS[scene] else 900), month
+
+
+@pytest.mark.parametrize("scene", IN_SUMMER)
+def test_gates_and_grounds_keep_their_season_and_their_hours(shortest_m, scene) -> None:
+    january, july = ((date(FIRST.year + 1, month, 15) - FIRST).days for month in (1, 7))
+    assert shortest_m(scene, day=january) == 900
+    assert shortest_m(scene, day=july) == 320
+    assert shortest_m(scene, day=july, at="20:30") == (900 if "hours" in scene else 320)
 
 
 def test_a_walker_at_the_mouth_of_a_private_road_is_no_resident(shortest_m) -> None:
