@@ -97,6 +97,28 @@ function drawWalkBar() {
   }
 }
 
+/** Keep SOS and the quick exit working beside a modal dialog, whose backdrop takes every tap. @param {MouseEvent} event */
+function tapThroughBackdrop({ target, clientX: x, clientY: y }) {
+  const isHit = (/** @type {Element} */ element) => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return left < x && x < right && top < y && y < bottom;
+  };
+  if (!(target instanceof HTMLDialogElement) || isHit(target)) {
+    return;
+  }
+  if (isHit(byId("leave"))) {
+    byId("leave").click();
+  }
+  // Beside the dialog of the SOS itself, a double tap would send it twice.
+  if (isHit(byId("sos")) && target.id !== "help") {
+    // That dialog opens these two, so they would end up in the wrong order.
+    if (["nearby", "sign-in"].includes(target.id)) {
+      target.close();
+    }
+    byId("sos").click();
+  }
+}
+
 export function begin() {
   translate();
   document.title = `${t("title")} · Safe Route`;
@@ -111,6 +133,7 @@ export function begin() {
     document.body.hidden = true;
     location.replace(address);
   };
+  document.body.addEventListener("click", tapThroughBackdrop);
   if (byId("walk-bar")) {
     onTracking(drawWalkBar);
   }

@@ -21,7 +21,7 @@ import { fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
 import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { invitedNames, walkTitle, watchState } from "./watch-state.js";
-import { PACES } from "./wishes.js";
+import { isOutdated, PACES } from "./wishes.js";
 import { distance, language, minutes, t } from "./words.js";
 
 const AT_DESTINATION_M = 30;
@@ -83,7 +83,9 @@ function drawTurn(guide, walk) {
   byId("turn-arrow").style.rotate = `${ARROW_DEGREES[next?.maneuver.modifier] ?? 0}deg`;
   say(byId("turn-distance"), isAsking || isThere || !next ? "" : distance(next.metres));
   say(byId("turn-text"), isAsking ? question : isThere ? t("at_destination") : isLast ? walk.to?.name : next?.maneuver.instruction);
-  byId("reroute").hidden = !isAsking;
+  const ignoresOptions = Boolean(guide) && !isThere && isOutdated(walk.route);
+  say(byId("way-outdated"), ignoresOptions ? t("route_outdated") : "");
+  byId("reroute").hidden = !isAsking && !ignoresOptions;
   byId("keep-route").hidden = !proposed;
   byId("arrived").classList.toggle("first", isThere);
   say(
@@ -202,8 +204,13 @@ async function reroute() {
 
 /** Let her change the options, and replace a route that was found with the earlier ones. */
 async function changeOptions() {
-  if ((await chooseOptions(() => lastFix() ?? tracking.walk?.to)) && guide) {
+  const hasChanged = await chooseOptions(() => lastFix() ?? tracking.walk?.to);
+  const { walk } = tracking;
+  if (walk && guide && (hasChanged || isOutdated(walk.route))) {
     expand(false);
+    // Show the new circles and the warning now, because the search may fail.
+    scene.draw(mapLines(walk.line, walk.route), null, walk.to);
+    draw();
     await reroute();
   }
 }

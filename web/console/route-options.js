@@ -6,7 +6,7 @@ import { byId, inputById, make, say } from "./dom.js";
 import { rowButton } from "./forms.js";
 import { PlaceField } from "./places.js";
 import { preference, recall, remember } from "./preferences.js";
-import { avoidedPlaces, PACES, wishes } from "./wishes.js";
+import { avoidedPlaces, optionsVersion, PACES, wishes } from "./wishes.js";
 import { distance, speed, t } from "./words.js";
 
 /** The server accepts no more places than this. */
@@ -15,7 +15,9 @@ const RADII_M = [50, 100, 200, 500, 1000];
 const USUAL_RADIUS_M = 100;
 /** The kinds of search results that reach far beyond their one position. */
 const WIDE_KINDS = new Set(
-  "street postcode city town village hamlet borough suburb quarter neighbourhood city_block residential park garden cemetery university".split(" "),
+  "street postcode city town village hamlet borough suburb quarter neighbourhood city_block residential park garden cemetery university".split(
+    " ",
+  ),
 );
 
 const choices = () => [...Object.values(wishes()), preference("avoidSteps") && !preference("stepFree")];
@@ -28,6 +30,7 @@ export function drawOptionCount() {
 /** Store a choice. If the browser refuses, say so, because her routes would ignore it. @param {string} key @param {unknown} value */
 function save(key, value) {
   remember(key, value);
+  remember("optionsVersion", optionsVersion() + 1);
   say(byId("options-trouble"), JSON.stringify(recall(key)) === JSON.stringify(value) ? "" : t("options_not_saved"));
 }
 
@@ -92,7 +95,7 @@ function addPlace({ name, lon, lat, kind, missing_house_number, notice }) {
   drawPlaces();
 }
 
-/** Warn of a place that she typed but did not choose. She may leave at the second try, because the dialog covers SOS. @param {PlaceField} field */
+/** Warn of a place that she typed but did not choose. She may leave at the second try. @param {PlaceField} field */
 function mayLeave(field) {
   if (!inputById("keep-away").value.trim() || !byId("keep-away-unsaved").hidden) {
     return true;
@@ -134,7 +137,7 @@ function placesSection() {
  * @param {() => import("./geometry.js").Point | null | undefined} near Where to search for places.
  */
 export async function chooseOptions(near) {
-  const before = JSON.stringify(choices());
+  const before = optionsVersion();
   const content = [
     make("p", { id: "options-trouble", class: "trouble", role: "alert", hidden: true }),
     paceField(),
@@ -154,5 +157,5 @@ export async function chooseOptions(near) {
   drawPlaces();
   await closed;
   drawOptionCount();
-  return JSON.stringify(choices()) !== before;
+  return optionsVersion() !== before;
 }

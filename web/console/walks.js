@@ -7,7 +7,7 @@ import { make } from "./dom.js";
 import { circle, cut } from "./geometry.js";
 import { maneuvers } from "./maneuvers.js";
 import { preference } from "./preferences.js";
-import { avoidedPlaces, wishes } from "./wishes.js";
+import { avoidedPlaces, optionsVersion, wishes } from "./wishes.js";
 import { distance, language, list, minutes, month, number, t, units } from "./words.js";
 
 const DAY_MS = 86400000;
@@ -26,8 +26,10 @@ export async function findWalks(from, to, { departure = null, signal, guided = "
   const guidance = { language, voice_units: units(), guided, ...UNUSED };
   /** @param {string[]} [avoid] */
   const search = (avoid) => rpc("safe_routes", { ...trip, ...wishes(), guidance, avoid }, { bearer: null, signal });
+  const version = optionsVersion();
   const answer = await (preference("avoidSteps") && !preference("stepFree") ? avoidingSteps(search) : search());
   for (const { properties } of answer.features) {
+    properties.optionsVersion = version;
     if (!properties.guidance) {
       // Keep the time, because a later hour may have other routes.
       properties.search = { from, to, departure: departure ?? new Date(now()).toISOString() };

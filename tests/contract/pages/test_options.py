@@ -145,6 +145,58 @@ async def test_a_street_keeps_a_warning_that_only_one_spot_is_avoided(
     await phone.check("options-7-street")
 
 
+async def test_a_route_that_could_not_be_replaced_keeps_a_warning(town: Town, phone: Phone) -> None:
+    page = phone.page
+    await set_out(town, phone, "screen")
+    usual_minutes = of_watch(town, phone, MINUTES_LEFT)
+    await phone.tap("More")
+    await phone.tap("Options")
+    await page.get_by_label("My pace").select_option("0.6")
+    await page.context.set_offline(True)
+    await phone.tap("Done")
+    await expect(page.locator("#way-trouble")).to_contain_text("No connection")
+    warning = page.get_by_text("This route ignores your new options")
+    await expect(warning).to_be_in_viewport()
+    await phone.check("options-8-outdated")
+
+    await page.context.set_offline(False)
+    await page.reload()
+    await expect(warning).to_be_in_viewport()
+    await phone.tap("New route")
+    await expect(warning).to_be_hidden()
+    assert of_watch(town, phone, MINUTES_LEFT) > 1.7 * usual_minutes
+
+
+async def tap_dimmed(page: Page, selector: str) -> None:
+    box = await page.locator(selector).bounding_box()
+    assert box
+    await page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+
+
+@pytest.mark.parametrize("opener", ["#way-route-options", "#way-note", "#find-help"])
+async def test_sos_works_beside_a_dialog(town: Town, phone: Phone, opener: str) -> None:
+    page = phone.page
+    await set_out(town, phone, "screen")
+    if opener != "#find-help":
+        await phone.tap("More")
+    await page.locator(opener).click()
+    await expect(page.get_by_role("dialog")).to_be_visible()
+    async with page.expect_response("**/raise_sos") as answer:
+        await tap_dimmed(page, "#sos")
+    assert (await answer.value).ok
+    await page.locator("#help-state").click(trial=True)
+
+
+async def test_the_page_can_be_hidden_while_it_lists_the_places(phone: Phone) -> None:
+    page = phone.page
+    await store_places(phone, [(-77.0305, 38.89 + 0.003 * n) for n in range(10)], 200)
+    await page.goto(phone.url + TRIP)
+    await page.locator("#leave").evaluate("link => link.href = 'about:blank'")
+    await phone.tap("Options 1")
+    await tap_dimmed(page, "#leave")
+    await page.wait_for_url("about:blank")
+
+
 async def test_signing_out_deletes_the_places(phone: Phone) -> None:
     await store_places(phone, [HOME], 100)
     await phone.sign_in()
