@@ -37,6 +37,19 @@ def road(tags: str, has_sidewalks: bool = True) -> Scene:
     ]
 
 
+def junction(crossing: str) -> Scene:
+    """Draw a sidewalk that crosses a second main road, by a way whose nodes have no tags."""
+    sidewalk = "highway=footway|footway=sidewalk"
+    return [
+        ("highway=secondary|name=Main Road", [(0, 0), (200, 0), (400, 0)]),
+        ("highway=secondary|name=Side Road", [(200, 0), (200, 10), (200, 90)]),
+        *(("highway=traffic_signals", [(x, 0)]) for x in (0, 400)),
+        (sidewalk, [(0, 0), (10, 10), (190, 10)]),
+        (f"highway=footway|footway=crossing|{crossing}", [(190, 10), (200, 10), (210, 10)]),
+        (sidewalk, [(210, 10), (390, 10), (400, 0)]),
+    ]
+
+
 SEPARATE = [
     "highway=primary|sidewalk=separate",
     "highway=secondary|sidewalk:both=separate",
@@ -46,6 +59,8 @@ SEPARATE = [
 ]
 SCENES: dict[str, Scene] = {
     **{tags: road(tags) for tags in SEPARATE},
+    "marked": junction("crossing=marked"),
+    "unmarked": junction("crossing=unmarked"),
     "centre line": road("highway=primary|sidewalk=both", has_sidewalks=False),
     "sidewalks not drawn": road("highway=primary|sidewalk=separate", has_sidewalks=False),
     "same side": [
@@ -107,3 +122,12 @@ def test_a_walk_that_keeps_its_side_is_not_told_to_cross(
     shared_db: psycopg.Connection, scene: str
 ) -> None:
     assert crossings(walks(shared_db, scene)[-1]) == []
+
+
+@pytest.mark.parametrize(("scene", "unmarked"), [("marked", 0), ("unmarked", 1)])
+def test_a_sidewalk_crosses_a_main_road_as_its_crosswalk_is_tagged(
+    shared_db: psycopg.Connection, scene: str, unmarked: int
+) -> None:
+    walk = walks(shared_db, scene, "23:30")[-1]
+    assert crossings(walk) == [("Side Road", 200)]
+    assert walk["unmarked_crossings"] == unmarked
