@@ -8,7 +8,8 @@ import numpy as np
 
 from common.graphs.hierarchy import NEVER, Numbers, Path
 from common.graphs.portable_search import PortableSearch
-from routing.network import Network, arcs
+from routing.network import Floats, Network, arcs
+from routing.restrictions import Restrictions
 
 
 class AreaTooSmallError(Exception):
@@ -47,6 +48,13 @@ class Area:
         self._heads = np.concatenate([target[forth], source[back]])[order]
         self._arc_link = np.concatenate([forth, back])[order]
         self._is_forth = order < len(forth)
+        self._priced: tuple[Restrictions, Floats] | None = None
+
+    def extra_metres(self, restrictions: Restrictions) -> Floats:
+        """Return the surcharges of `links`. Other hours and aversions reuse them."""
+        if self._priced is None or self._priced[0] != restrictions:
+            self._priced = restrictions, restrictions.extra_metres(self._network, self.links)
+        return self._priced[1]
 
     def search(
         self, costs: Numbers, starts: list[tuple[int, int]], ends: list[tuple[int, int]]

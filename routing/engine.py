@@ -13,13 +13,15 @@ from functools import partial
 from itertools import pairwise
 from typing import Any
 
+import numpy as np
 import orjson
 
+from common.graphs.hierarchy import NEVER
 from routing.area import Area, AreaTooSmallError, links_around
 from routing.closures import NOTHING, Closed
 from routing.cost_sets import CostSets, Key
 from routing.network import Network, units_per_metre
-from routing.restrictions import UNRESTRICTED, Restrictions
+from routing.restrictions import UNRESTRICTED, Circle, Restrictions
 from routing.walks import Piece, Point, least_walk
 
 UNKNOWN = b"null"
@@ -209,7 +211,7 @@ class Engine:
             return None  # The destination is closed. Only SQL has the rules for that case.
         # The search above ignored closures, steps and restrictions. If its walk meets none, it is
         # still the best, because they can only make other walks more expensive.
-        is_restricted = trip.restrictions.affect(walk)
+        is_restricted = trip.restrictions.affect(trip.network, walk)
         if not (is_restricted or _is_barred(trip, walk, start, end)):
             return walk
         if not _corners(trip.network, (start, end)).isdisjoint(trip.closed.gates):
@@ -222,7 +224,7 @@ class Engine:
             is_step_free=trip.is_step_free,
         )
         detour = walk if is_restricted else self._search(trip, key, start, end)
-        if detour and trip.restrictions.affect(detour):
+        if detour and trip.restrictions.affect(trip.network, detour):
             detour = _search_area(trip, key, start, end, trip.restrictions)[0]
         if detour and _thresholds(trip.network, detour) > _thresholds(trip.network, walk):
             return None  # The only way round leads over private ground, so SQL decides.
@@ -266,7 +268,8 @@ def _search_area(
             key.week_hour, key.aversion, links, is_dark=key.is_dark, lamps_off=key.lamps_off
         )
         costs = network.rounded(exact, closed, links, is_step_free=key.is_step_free)
-        restrictions.add_to(costs, links, units)
+        if restrictions:
+            costs[:] = np.minimum(costs + units * area.extra_metres(restrictions), NEVER)
         try:
             return least_walk(network, partial(area.search, costs), cost_of, start, end), len(links)
         except AreaTooSmallError:
@@ -290,7 +293,8 @@ def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip |
         )
         for piece in near
     }
-    restrictions = Restrictions(frozenset([links[edge] for edge in avoided]), surcharges)
+    circles = [Circle.parse(each) for each in asked.get("entered_circles") or ()]
+    restrictions = Restrictions(frozenset([links[edge] for edge in avoided]), surcharges, circles)
     closed = network.closures.during(asked["month"], asked["minutes"])
     stops = list(zip([links[edge] for edge in asked["edge_ids"]], asked["fractions"], strict=True))
     when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]

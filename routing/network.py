@@ -72,6 +72,8 @@ class Network:
     x: NDArray[np.float32]
     """With `y`, the position of the link's source, in metres."""
     y: NDArray[np.float32]
+    node_at: NDArray[np.complex128]
+    """The exact position of each node, in metres."""
     degree: Numbers
     """The number of links at each node."""
     direction: Numbers

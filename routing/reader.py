@@ -88,6 +88,9 @@ def read(
         np.concatenate([links["source"], links["target"]]), return_inverse=True
     )
     source, target = np.split(ends, 2)
+    node_at = np.zeros(len(vertices), np.complex128)
+    node_at[source] = links["source_x"] + 1j * links["source_y"]
+    node_at[target] = links["target_x"] + 1j * links["target_y"]
     stored = order[0] if order else None
     is_known = ~np.isnan(links["all_density"])
     lamps, unlit_penalty = np.zeros(len(source), np.uint16), np.zeros(len(source))
@@ -102,6 +105,7 @@ def read(
         target=target,
         x=links["source_x"].astype(np.float32),
         y=links["source_y"].astype(np.float32),
+        node_at=node_at,
         degree=np.bincount(ends),
         direction=links["direction"],
         length_m=links["length_m"],
@@ -134,7 +138,7 @@ def read(
         ),
         hierarchy=earlier.hierarchy
         if earlier and _has_same_arcs(earlier, source, target, links["direction"])
-        else _hierarchy(links, source, target, len(vertices), stored),
+        else _hierarchy(links["direction"], source, target, node_at, stored),
     )
 
 
@@ -144,27 +148,24 @@ def _has_same_arcs(network: Network, source: Numbers, target: Numbers, direction
 
 
 def _hierarchy(
-    links: dict[str, NDArray[Any]],
+    direction: Numbers,
     source: Numbers,
     target: Numbers,
-    nodes: int,
+    node_at: NDArray[np.complex128],
     stored: bytes | None,
 ) -> Hierarchy:
-    forth, back = arcs(links["direction"])
+    forth, back = arcs(direction)
     tails = np.concatenate([source[forth], target[back]])
     heads = np.concatenate([target[forth], source[back]])
     # If this processor cannot run RoutingKit, SciPy runs the search instead. SciPy needs no
     # contraction order (the ranking of the nodes in a contraction hierarchy).
     if processor.missing_feature():
-        return Hierarchy(np.arange(nodes), tails, heads)
+        return Hierarchy(np.arange(len(node_at)), tails, heads)
     order = np.frombuffer(stored or b"", "<u4").astype(np.int64)
     # Compute the contraction order if the stored one is missing or has the wrong number of nodes. A
     # city that an older release imported has no stored order.
-    if len(order) != nodes:
-        x, y = np.zeros(nodes), np.zeros(nodes)
-        x[source], y[source] = links["source_x"], links["source_y"]
-        x[target], y[target] = links["target_x"], links["target_y"]
-        with computing(source, target, x, y) as found:
+    if len(order) != len(node_at):
+        with computing(source, target, node_at.real.copy(), node_at.imag.copy()) as found:
             made = found()
         if made is None:
             raise RuntimeError("The process that indexes the city's streets for routing failed.")

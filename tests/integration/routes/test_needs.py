@@ -45,6 +45,11 @@ SCENES = {
     "only steps": [(STEPS, ACROSS), BEYOND],
     "steps or private": [(STEPS, ACROSS), (f"{STREET}|access=private", ROUND[1]), BEYOND],
     "terrace": [(STREET, ACROSS), (STEPS, [(150, 0), (150, 10)]), (PATH, [(150, 10), (150, 200)])],
+    "crescents": [
+        (PATH, [(0, 0), (150, 100), (300, 0)]),
+        (PATH, [(0, 0), (150, -120), (300, 0)]),
+        BEYOND,
+    ],
 }
 
 
@@ -205,6 +210,23 @@ def test_an_end_inside_a_circle_is_reached_from_its_own_side(walk: Any, ends: An
     assert (found["length_m"], found["keep_away_m"]) == (about(1010), about(16))
     assert [each for each in found["cautions"] if "keep" in each] == ["inside_keep_away"]
     assert "inside an area to keep away from" in found["notice"]
+
+
+@pytest.mark.parametrize(
+    ("scene", "house", "metres"),
+    [
+        ("plain", (150, 5), 890),
+        ("plain", (150, -400), 330),
+        ("crescents", (150, 110), 414),
+        ("crescents", (150, -130), 390),
+    ],
+)
+def test_inside_a_circle_a_street_costs_more_the_nearer_it_passes(
+    walk: Any, scene: str, house: At, metres: int
+) -> None:
+    end = (300, 20) if scene == "plain" else (320, 0)
+    found = walk(trip(scene, end=end), **away(scene, house, 1000))
+    assert [found["length_m"], found["keep_away_m"]] == [about(metres)] * 2
 
 
 def test_she_is_told_if_the_only_way_out_passes_the_place(walk: Any) -> None:

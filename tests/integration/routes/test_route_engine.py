@@ -98,6 +98,19 @@ def test_a_brief_response_has_all_that_osrm_clients_get(city: psycopg.Connection
     assert compared > PAIRS / 2
 
 
+def test_both_searches_leave_a_large_circle_alike(city: psycopg.Connection) -> None:
+    engine, compared = known(city), 0
+    for trip in trips(city, 1)[:4]:
+        house = {"lon": trip["from_lon"] + 0.001, "lat": trip["from_lat"], "radius_m": 1000}
+        trip |= {"keep_away": [house, house | {"radius_m": 300}], "aversions": [3.0]}
+        [[question]] = city.execute("select routing.plan_walks(%s)", [json.dumps(trip)])
+        assert len(question["near_pieces"]) < 200, "The engine prices most streets itself."
+        if answer := by_engine(city, engine, trip):
+            assert costs(answer) == pytest.approx(costs(by_postgresql(city, trip)), rel=1e-3)
+            compared += 1
+    assert compared
+
+
 def test_the_engine_computes_the_same_link_costs_as_the_database(city: psycopg.Connection) -> None:
     engine = known(city)
     [network] = engine._networks.values()

@@ -1,5 +1,5 @@
 create or replace function core.near_pieces(
-    p_trip core.trip, p_utm_srid integer, p_circles circle[], p_stops geometry
+    p_trip core.trip, p_circles circle[], p_edge_ids bigint[]
 ) returns core.near_piece[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -8,29 +8,29 @@ set enable_seqscan = 'off'
 set jit = 'off'
 as $$
 declare
-    -- A metre at the rim costs as much as this many more metres at the highest risk, and twice that at half the radius.
-    v_weight constant float8 := 10;
+    v_utm_srid constant integer := (select c.utm_srid from core.cities as c where c.city_id = p_trip.city_id);
+    v_stops constant geometry := core.stop_points(p_trip);
     v_nearer_m constant float8 := 10;
 begin
     return array(
         with circles as materialized (
-            select c.n, c.area, st_distance(p_stops, center(c.area)::geometry) as stop_m
+            select c.n, c.area, st_distance(v_stops, center(c.area)::geometry) as stop_m
             from unnest(p_circles) with ordinality as c (area, n)
         ),
 
         cuts as (
             select s.edge_id, unnest(array[0, s.fraction, 1]) as fraction
             from unnest(p_trip.edge_ids, p_trip.fractions) as s (edge_id, fraction)
+            where s.edge_id = any(p_edge_ids)
         ),
 
         links as materialized (
             -- Reading an edge's line takes most of the time, and a nearly straight edge does not need it.
-            select distinct on (l.edge_id)
+            select
                 l.edge_id, l.source_at, l.target_at, l.length_m < (l.source_at <-> l.target_at) + 1 as is_straight
-            from circles as c
-            inner join core.road_links as l on l.bounds && core.box_around(c.area)
-            where c.stop_m <= radius(c.area) and l.city_id + 0 in (p_trip.city_id, p_trip.to_city_id)
-                and l.edge_id <> all(p_trip.edge_ids)
+            from core.road_links as l
+            where l.edge_id = any(p_edge_ids) and l.edge_id <> all(p_trip.edge_ids)
+                and (select bool_or(l.bounds && core.box_around(c.area)) from circles as c)
         ),
 
         drawn as (
@@ -45,7 +45,7 @@ begin
             select d.edge_id, d.begins, d.ends, st_startpoint(g.geom)::point as a, st_endpoint(g.geom)::point as b
             from drawn as d
             cross join lateral st_dumpsegments((
-                select st_linesubstring(core.line_in_metres(e.geom, p_utm_srid), d.begins, d.ends)
+                select st_linesubstring(core.line_in_metres(e.geom, v_utm_srid), d.begins, d.ends)
                 from core.road_edges as e
                 where e.edge_id = d.edge_id
             )) as g
@@ -55,16 +55,17 @@ begin
 
         parts as (
             select
-                s.edge_id, s.begins, s.ends, sum(i.weighted_m) as weighted_m, sum(i.inside_m) as inside_m,
-                bool_or(c.stop_m > radius(c.area)) as is_barred, min(i.nearest_m - c.stop_m) < -v_nearer_m as is_nearer
+                s.edge_id, s.begins, s.ends, sum(i.surcharge_m) as surcharge_m, sum(i.inside_m) as inside_m,
+                bool_or(c.stop_m > radius(c.area) and i.inside_m is not null) as is_barred,
+                min(i.nearest_m - c.stop_m) < -v_nearer_m as is_nearer
             from segments as s
             cross join circles as c
-            cross join lateral core.segment_in_circle(s.a, s.b, c.area) as i
+            left join lateral core.segment_in_circle(s.a, s.b, c.area) as i on true
             group by s.edge_id, s.begins, s.ends, c.n
         )
 
         select (
-            p.edge_id, p.begins, p.ends, case when not bool_or(p.is_barred) then v_weight * sum(p.weighted_m) end,
+            p.edge_id, p.begins, p.ends, case when not bool_or(p.is_barred) then coalesce(sum(p.surcharge_m), 0) end,
             max(p.inside_m), bool_or(p.is_nearer)
         )::core.near_piece
         from parts as p
@@ -73,7 +74,7 @@ begin
 end
 $$;
 
-comment on function core.near_pieces(core.trip, integer, circle[], geometry) is
-'Returns the edges in those circles that contain a stop of the trip, and the parts of the stops'' own edges that '
-'touch any circle. The circles and the points p_stops are in metres of the UTM zone.';
-grant execute on function core.near_pieces(core.trip, integer, circle[], geometry) to saferoute_api;
+comment on function core.near_pieces(core.trip, circle[], bigint[]) is
+'Measures those of these edges that are near a circle (metres of the UTM zone). An edge on which a stop lies gives one '
+'piece for each part that a walk may use.';
+grant execute on function core.near_pieces(core.trip, circle[], bigint[]) to saferoute_api;

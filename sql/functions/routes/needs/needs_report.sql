@@ -18,11 +18,13 @@ begin
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
         inner join core.road_edges as e on e.edge_id = u.edge_id;
     end if;
-    if p_trip.kept_away is not null then
+    if p_trip.entered_circles is not null then
         select coalesce(ceil(sum(p.inside_m)), 0), bool_or(p.is_nearer) into v_report.keep_away_m, v_is_nearer
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
-        inner join unnest(p_trip.near_pieces) as p on p.edge_id = u.edge_id
+        inner join unnest(core.near_pieces(p_trip, p_trip.entered_circles, p_walk.edge_ids)) as p using (edge_id)
         where p.begins = least(u.begins, u.ends) and p.ends = greatest(u.begins, u.ends);
+    elsif p_trip.kept_away is not null then
+        v_report.keep_away_m := 0;
     end if;
     v_report.cautions := array_remove(array[
         case when v_is_nearer is not null then 'inside_keep_away' end,

@@ -1,5 +1,5 @@
 create or replace function core.segment_in_circle(p_from point, p_to point, p_circle circle)
-returns table (inside_m float8, weighted_m float8, nearest_m float8)
+returns table (inside_m float8, surcharge_m float8, nearest_m float8)
 language sql immutable parallel safe security invoker
 as $$
 -- Points divide like complex numbers, which gives the centre's place along the segment and beside it. offset 0 keeps
@@ -22,15 +22,16 @@ clipped as (
 
 select
     c.ends_m - c.begins_m as inside_m,
-    radius(p_circle) * (asinh(c.ends_m / greatest(c.beside_m, 5)) - asinh(c.begins_m / greatest(c.beside_m, 5)))
-    as weighted_m,
+    10 * radius(p_circle) * (asinh(c.ends_m / greatest(c.beside_m, 5)) - asinh(c.begins_m / greatest(c.beside_m, 5)))
+    as surcharge_m,
     point(greatest(c.begins_m, -c.ends_m, 0), 0) <-> point(0, c.beside_m) as nearest_m
 from clipped as c
 where c.ends_m > c.begins_m
 $$;
 
 comment on function core.segment_in_circle(point, point, circle) is
-'Measures the part of a straight segment that lies in a circle, and returns no row if there is none. weighted_m counts '
-'each metre by the radius divided by its distance from the centre, of at least 5 m. The function sets no search_path, '
+'Measures the part of a straight segment that lies in a circle, and returns no row if there is none. In surcharge_m, '
+'a metre at the rim costs as much as 10 more metres at the highest risk, and twice that at half the radius. No segment '
+'counts as nearer than 5 m. routing/restrictions.py has the same formula. The function sets no search_path, '
 'so that PostgreSQL can inline it.';
 grant execute on function core.segment_in_circle(point, point, circle) to saferoute_api;

@@ -6,18 +6,20 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
-    v_stops constant geometry := st_collect(array(
-        select core.link_point(s.edge_id, s.fraction)::geometry
-        from unnest(p_trip.edge_ids, p_trip.fractions) as s (edge_id, fraction)
-    ));
-    v_barred constant circle[] := array(
-        select c.area from unnest(p_circles) as c (area)
-        where st_distance(v_stops, center(c.area)::geometry) > radius(c.area)
-    );
+    v_city_ids constant integer[] := array[p_trip.city_id, p_trip.to_city_id];
+    v_stops constant geometry := core.stop_points(p_trip);
+    v_barred circle[];
 begin
-    p_trip.kept_away := core.edges_into(array[p_trip.city_id, p_trip.to_city_id], p_utm_srid, v_barred);
-    if cardinality(v_barred) < cardinality(p_circles) or p_trip.kept_away && p_trip.edge_ids then
-        p_trip.near_pieces := core.near_pieces(p_trip, p_utm_srid, p_circles, v_stops);
+    select
+        array_agg(c.area) filter (where d.stop_m > radius(c.area)),
+        array_agg(c.area) filter (where d.stop_m <= radius(c.area))
+    into v_barred, p_trip.entered_circles
+    from unnest(p_circles) as c (area)
+    cross join lateral st_distance(v_stops, center(c.area)::geometry) as d (stop_m);
+    p_trip.kept_away := core.edges_into(v_city_ids, p_utm_srid, v_barred);
+    if p_trip.entered_circles is not null or p_trip.kept_away && p_trip.edge_ids then
+        p_trip.near_pieces := core.near_pieces(
+            p_trip, p_circles, p_trip.edge_ids || core.winding_edges(v_city_ids, p_trip.entered_circles));
     end if;
     return p_trip;
 end

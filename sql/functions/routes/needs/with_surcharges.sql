@@ -1,5 +1,5 @@
 create or replace function core.with_surcharges(
-    p_arcs text, p_pieces core.near_piece[], p_aversion float8,
+    p_arcs text, p_pieces core.near_piece[], p_circles circle[], p_aversion float8,
     p_from_edge bigint, p_from_fraction float8, p_to_edge bigint, p_to_fraction float8
 ) returns text
 language sql stable parallel safe security invoker
@@ -17,18 +17,28 @@ with surcharges as (
 -- Look the arcs up in a JSON object, because the planner may run a join as a nested loop.
 select format(
     $query$
-    select arc, source, target, direction, cost + coalesce((%L::jsonb -> arc::text)::float8, 0) as cost,
-        source_at, target_at
+    select arc, source, target, direction, source_at, target_at, cost + %L::float8 * coalesce(
+        (%L::jsonb -> arc::text)::float8,
+        case when box(source_at, target_at) && any(%L::box[]) then (
+            select round(sum(i.surcharge_m) * a.length_m / (source_at <-> target_at))
+            from unnest(%L::circle[]) as c (area), core.segment_in_circle(source_at, target_at, c.area) as i
+        ) end,
+        0) as cost
     from (%s) as a
     where arc <> all(%L::bigint[])
     $query$,
-    jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m * (1 + p_aversion))), p_arcs,
+    1 + p_aversion, jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m)),
+    array(select core.box_around(c.area) from unnest(p_circles) as c (area)), p_circles, p_arcs,
     coalesce(array_agg(s.arc) filter (where s.surcharge_m is null), '{}')
 )
 from surcharges as s
 $$;
 
-comment on function core.with_surcharges(text, core.near_piece[], float8, bigint, float8, bigint, float8) is
-'Adds the surcharges of p_pieces to a query of core.path_arcs between two points, and removes the barred pieces.';
-grant execute on function core.with_surcharges(text, core.near_piece[], float8, bigint, float8, bigint, float8)
-to saferoute_api;
+comment on function core.with_surcharges(
+    text, core.near_piece[], circle[], float8, bigint, float8, bigint, float8
+) is
+'Adds the surcharges of p_pieces to a query of core.path_arcs between two points, and removes the barred pieces. '
+'Any other link in p_circles is priced as if its length were spread along the straight line between its ends.';
+grant execute on function core.with_surcharges(
+    text, core.near_piece[], circle[], float8, bigint, float8, bigint, float8
+) to saferoute_api;

@@ -12,6 +12,7 @@ create or replace function core.find_path(
     p_is_dark boolean default false,
     p_near_pieces core.near_piece[] default '{}',
     p_lamps_off text[] default '{}',
+    p_entered_circles circle[] default '{}',
     out edge_ids bigint[],
     out from_fractions float8[],
     out to_fractions float8[],
@@ -58,7 +59,8 @@ begin
         end if;
         if cardinality(p_near_pieces) > 0 then
             v_allowed := core.with_surcharges(
-                v_allowed, p_near_pieces, p_aversion, p_from_edge, p_from_fraction, p_to_edge, p_to_fraction);
+                v_allowed, p_near_pieces, p_entered_circles, p_aversion,
+                p_from_edge, p_from_fraction, p_to_edge, p_to_fraction);
         end if;
         if p_is_open and exists (select from core.road_closures as c where c.city_id in (p_city_id, v_ends.city_id)) then
             v_walk := core.open_walk(p_city_id, v_allowed, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_straight_m);
@@ -99,11 +101,11 @@ $$;
 
 comment on function core.find_path(
     integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[],
-    text[]
+    text[], circle[]
 ) is
-'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_straight_m). The links in p_avoided are used only if the walk starts or ends on them, and p_near_pieces cost more or are barred. docs/explanations/routing.md proves that the result is optimal.';
+'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_straight_m). The links in p_avoided are used only if the walk starts or ends on them, and core.with_surcharges applies p_near_pieces and p_entered_circles. docs/explanations/routing.md proves that the result is optimal.';
 grant execute on function core.find_path(
     integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[],
-    text[]
+    text[], circle[]
 )
 to saferoute_api;

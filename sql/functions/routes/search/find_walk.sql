@@ -16,7 +16,8 @@ begin
         v_path := core.find_path(
             p_trip.city_id, p_trip.edge_ids[v_n - 1], p_trip.fractions[v_n - 1], p_trip.edge_ids[v_n], p_trip.fractions[v_n],
             p_trip.depart_at, p_aversion, p_is_open, v_avoided, p_trip.straight_m, p_trip.is_dark is true,
-            coalesce(p_trip.near_pieces, '{}'), coalesce(p_trip.lamps_off, '{}'));
+            coalesce(p_trip.near_pieces, '{}'), coalesce(p_trip.lamps_off, '{}'),
+            coalesce(p_trip.entered_circles, '{}'));
         if v_path.cost is null then
             return null;
         end if;

@@ -10,7 +10,7 @@ select format(
     union all
     select * from (%s) as b where arc not in (-11, -12)
     union all
-    select -100 - row_number() over (), u.source, u.target, 0, 0, u.at, u.at
+    select -100 - row_number() over (), u.source, u.target, 0, 0, u.at, u.at, 0
     from unnest(%L::bigint[], %L::bigint[], %L::point[]) as u (source, target, at)
     $query$,
     p_arcs, p_other_arcs, p_vertex_ids, p_other_ids, p_places)

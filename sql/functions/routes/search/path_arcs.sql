@@ -26,11 +26,12 @@ begin
         $query$
         with terms as materialized (select * from core.risk_terms(%2$s, %9$L))
         select l.edge_id as arc, l.source, l.target, l.walkable_direction as direction, %1$s as cost,
-            l.source_at, l.target_at
+            l.source_at, l.target_at, l.length_m
         from core.road_links as l
         where l.bounds && '$bounds'::box and l.city_id = %2$s
         union all
-        select a.arc, a.source, a.target, 1, abs(a.to_fraction - a.from_fraction) * %1$s, a.source_at, a.target_at
+        select a.arc, a.source, a.target, 1, abs(a.to_fraction - a.from_fraction) * %1$s, a.source_at, a.target_at,
+            0 as length_m
         from core.end_arcs(%3$s, %4$L, %5$L, %6$s, %7$L, %8$L) as a
         inner join core.road_links as l on l.edge_id = a.edge_id
         $query$,

@@ -20,9 +20,9 @@ comment on type core.walker_needs is 'What a walker asks of every walk. See core
 comment on column core.walker_needs.keep_away is
 'The places to keep away from, or null. A centre is a longitude and a latitude, and a radius is in metres.';
 comment on type core.near_piece is
-'The part of an edge between two fractions of its length, which touches a circle to keep away from.';
+'The part of an edge between two fractions of its length, in or near a circle to keep away from.';
 comment on column core.near_piece.surcharge_m is
 'What the piece costs in addition, in metres at the highest risk; null if no walk may use it.';
 comment on column core.near_piece.inside_m is 'The metres inside the circle.';
-comment on column core.near_piece.is_nearer is 'Whether it is over 10 m nearer to the centre than every stop is.';
+comment on column core.near_piece.is_nearer is 'Whether it is over 10 m nearer to the centre than every stop is; null outside.';
 comment on type core.needs_report is 'The properties of a walk that say how well it meets core.walker_needs.';

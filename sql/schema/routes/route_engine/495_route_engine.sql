@@ -47,7 +47,8 @@ begin
             kept_away bigint[],
             near_pieces core.near_piece[],
             needs_notice text,
-            lamps_off text[]
+            lamps_off text[],
+            entered_circles circle[]
         );
     end if;
     if to_regtype('core.walk_wish') is null then
@@ -87,7 +88,8 @@ comment on column core.trip.straight_m is 'The sum of the straight-line distance
 comment on column core.trip.avoided is 'The links to avoid. A walk may only use one if a stop lies on it.';
 comment on column core.trip.is_dark is 'Whether the sun is down at any time during the walk. If so, the route search penalises isolated streets and paths.';
 comment on column core.trip.kept_away is 'The links that lead into a barred circle (core.with_keep_away); null if the walker named no place.';
-comment on column core.trip.near_pieces is 'The result of core.near_pieces; null if no stop is near a circle.';
+comment on column core.trip.near_pieces is 'The core.near_pieces of the stops'' edges and of core.winding_edges; null if no stop is near a circle.';
+comment on column core.trip.entered_circles is 'The circles to keep away from that contain a stop, in metres of the UTM zone; null if there is none.';
 comment on column core.trip.needs_notice is 'Says which of the walker''s needs cannot be met in full, or is null.';
 comment on column core.trip.lamps_off is 'The core.lamps_off during the walk; null by day.';
 comment on type core.found_walk is 'The lowest-cost walk for one level of risk aversion, in the form that core.find_path returns.';
