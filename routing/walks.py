@@ -39,7 +39,13 @@ def least_walk(
         return None
     of_arc, forth = network.links.of_arc, network.forth
     passed = [(of_arc[arc], 0, 1) if arc < forth else (of_arc[arc], 1, 0) for arc in path.arcs]
-    return [firsts[path.first], *passed, lasts[path.last]]
+    first, last = firsts[path.first], lasts[path.last]
+    # With rounded costs, it may be free to pass a point right beside a node and turn back.
+    if passed and passed[0][0] == link:
+        first = (link, begin, passed.pop(0)[2])
+    if passed and passed[-1][0] == last_link:
+        last = (last_link, passed.pop()[1], until)
+    return [first, *passed, last]
 
 
 def _connect_to_nodes(

@@ -162,6 +162,12 @@ def test_an_end_on_or_behind_steps_is_moved_and_says_so(walk: Any, north: int) -
     assert "from stop 1" in walk(trip("terrace"), step_free=True, via=via)["notice"]
 
 
+@pytest.mark.parametrize("ends", [((-10, 0), (300, 10)), ((300, 10), (-10, 0))])
+def test_a_new_engine_adds_no_turn_at_a_dead_end(shared_db: psycopg.Connection, ends: Any) -> None:
+    asked = trip("terrace", *ends)
+    assert by_engine(shared_db, known(shared_db), asked) == by_postgresql(shared_db, asked)
+
+
 def test_a_walk_may_stay_behind_steps(walk: Any) -> None:
     found = walk(trip("terrace", (150, 30), (150, 130)), step_free=True)
     assert (found["length_m"], found["start_obstacle"]) == (about(100), None)
