@@ -18,6 +18,7 @@ import { remove } from "./store.js";
 import { beginTracking, endWalk, onTracking, ownWalk, tracking } from "./tracking.js";
 import { beginWarnings } from "./warning.js";
 import { walkTitle, watchState } from "./watch-state.js";
+import { avoidedPlaces } from "./wishes.js";
 import { clock, t, translate } from "./words.js";
 
 export { onPerson, signedIn } from "./account.js";
@@ -31,6 +32,7 @@ const WORKER_AFTER_MS = 3000;
 const PERSONAL_COPIES = [
   "askedForContact",
   "contacts",
+  "continuedWalk",
   "deadline",
   "hasCode",
   "invited",
@@ -60,6 +62,15 @@ export async function signOutNow() {
 }
 
 async function askToSignOut() {
+  if (avoidedPlaces().length) {
+    const buttons = [
+      { label: t("not_now"), isMain: true },
+      { label: t("sign_out"), value: "yes" },
+    ];
+    if (!(await showDialog(t("sign_out_places"), [], buttons))) {
+      return;
+    }
+  }
   if (ownWalk()) {
     const buttons = [
       { label: t("keep_walking"), isMain: true },

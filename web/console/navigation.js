@@ -12,7 +12,7 @@ import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
 import { lacksGuidance, maneuvers } from "./maneuvers.js";
 import { bestFix, lastFix } from "./position.js";
-import { preference, setPreference } from "./preferences.js";
+import { preference, recall, remember, setPreference } from "./preferences.js";
 import { chooseOptions } from "./route-options.js";
 import { scene } from "./scene.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
@@ -21,7 +21,7 @@ import { fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
 import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { invitedNames, walkTitle, watchState } from "./watch-state.js";
-import { isOutdated, PACES } from "./wishes.js";
+import { isOutdated, optionsVersion, PACES } from "./wishes.js";
 import { distance, language, minutes, t } from "./words.js";
 
 const AT_DESTINATION_M = 30;
@@ -118,6 +118,8 @@ function drawWatch(walk) {
   say(byId("way-note"), watch?.note ? `${t("note")}: ${watch.note}` : t("note"));
   say(byId("arrived"), t(walk.isElsewhere || !walk.to ? "i_am_home" : "arrived"));
   byId("continue").hidden = !walk.isElsewhere || !watch;
+  const mayLackOptions = walk.to && !walk.isElsewhere && !optionsVersion() && recall("continuedWalk") === walk.journey_id;
+  say(byId("way-no-options"), mayLackOptions ? t("options_elsewhere") : "");
   byId("way-invite").hidden = watch?.would_tell.length !== 0 || invitedNames().length > 0;
   byId("way-sign-in").hidden = failure?.status !== 401;
 }
@@ -271,7 +273,11 @@ export function beginNavigation() {
   onPress("way-time", changeTime);
   onPress("way-ride", toggleRide);
   onPress("way-note", () => askForNote(tracking.watch?.note ?? "", setNote));
-  onPress("continue", () => continueHere().then(() => byId("way-to").focus()));
+  onPress("continue", async () => {
+    remember("continuedWalk", tracking.walk?.journey_id);
+    await continueHere();
+    byId("way-to").focus();
+  });
   onPress("arrived", () => askToEndWalk(true));
   onPress("stop", () => askToEndWalk(false));
   onPress("way-sign-in", () => signedIn(""));

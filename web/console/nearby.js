@@ -5,11 +5,14 @@ import { rpc } from "./call.js";
 import { byId, dialogById, make, say } from "./dom.js";
 import { drawEmergencyLinks } from "./emergency.js";
 import { bestFix } from "./position.js";
-import { wishes } from "./wishes.js";
+import { unmetWishes, wishes } from "./wishes.js";
 import { distance, minutes, reason, t } from "./words.js";
 
 /** @param {any} place An entry of help_nearby. */
-function entry({ name, kind, lon, lat, address, status, open_until, length_m, duration_s }) {
+function entry({ name, kind, lon, lat, address, status, open_until, length_m, duration_s, walk, start_obstacle, end_obstacle }) {
+  // Nearly every walk is partly unknown, and saying so in each entry would bury the known barriers.
+  const cautions = walk.properties.cautions.filter((caution) => caution !== "step_free_unknown");
+  const warning = unmetWishes({ ...walk.properties, cautions }, { start_obstacle, end_obstacle }).join(" ");
   const title = name ?? t(`nearby_${kind}`);
   const open = open_until ? t("open_until", { time: open_until.slice(11) }) : t("open_always");
   const close = () => {
@@ -23,6 +26,7 @@ function entry({ name, kind, lon, lat, address, status, open_until, length_m, du
     make("span", {}, `${minutes(duration_s)} · ${distance(length_m)}`),
     make("span", { class: "soft" }, [name && t(`nearby_${kind}`), address].filter(Boolean).join(" · ")),
     make("span", { class: status === "open" ? "open" : "soft" }, status === "open" ? open : t("open_unknown")),
+    warning ? make("span", { class: "unmet" }, warning) : null,
   );
   return make("li", {}, link);
 }

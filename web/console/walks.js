@@ -7,7 +7,7 @@ import { make } from "./dom.js";
 import { circle, cut } from "./geometry.js";
 import { maneuvers } from "./maneuvers.js";
 import { preference } from "./preferences.js";
-import { avoidedPlaces, optionsVersion, wishes } from "./wishes.js";
+import { avoidedPlaces, optionsVersion, unmetWishes, wishes } from "./wishes.js";
 import { distance, language, list, minutes, month, number, t, units } from "./words.js";
 
 const DAY_MS = 86400000;
@@ -145,20 +145,6 @@ function distantEnds({ is_start_distant, is_end_distant, start_distance_m, end_d
     Boolean(start_obstacle) && start_obstacle !== "steps" && t("begins_behind"),
     is_end_distant && t("ends_away", { distance: distance(end_distance_m) }),
     Boolean(end_obstacle) && end_obstacle !== "steps" && t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
-  ].filter((sentence) => sentence !== false);
-}
-
-/** Return a sentence for each way in which a route falls short of her options. @param {any} walk @param {any} answer @returns {string[]} */
-function unmetWishes(walk, { needsSteps = false, start_obstacle, end_obstacle }) {
-  const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
-  return [
-    has("inside_keep_away") && t("inside_keep_away", { distance: distance(Math.max(10, walk.keep_away_m)) }),
-    has("approaches_keep_away") && t("approaches_keep_away"),
-    (preference("avoidSteps") || preference("stepFree")) && (needsSteps || has("steps")) && t("has_steps"),
-    start_obstacle === "steps" && t("begins_steps"),
-    end_obstacle === "steps" && t("ends_steps"),
-    has("step_free_old_map") && t("step_free_old_map"),
-    has("step_free_unknown") && t("step_free_unknown", { distance: distance(Math.max(10, walk.step_free_unknown_m)) }),
   ].filter((sentence) => sentence !== false);
 }
 

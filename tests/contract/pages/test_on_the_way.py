@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import DISTANCE, leave_route, of_watch, set_out
+from tests.contract.pages.steps import DISTANCE, START, leave_route, of_watch, set_out
 from tests.contract.pages.taps import (
     tap_twice,
 )
@@ -84,6 +84,15 @@ async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> N
     expected = [r"^Owl <b>\d+ min · \d+\smPharmacyAlways open$", r"^Police.*Hours unknown$"]
     await expect(places).to_have_text([re.compile(text) for text in expected])
     await phone.check("nearby-1-list")
+
+    await phone.tap("Close")
+    circle = {"name": "Mill Lane", "lon": START[0], "lat": START[1], "radius_m": 50}
+    await page.evaluate("all => localStorage['saferoute.keepAway'] = JSON.stringify(all)", [circle])
+    await phone.tap("Help nearby")
+    await expect(places.first).to_contain_text("near a place that you keep away from")
+    await phone.check("nearby-1-warnings")
+    await page.evaluate("localStorage.removeItem('saferoute.keepAway')")
+
     await places.first.click()
     await expect(page.locator("#turn")).to_contain_text("Walk to Owl <b> instead?")
     await phone.check("nearby-2-question")

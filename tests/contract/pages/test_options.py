@@ -202,6 +202,11 @@ async def test_signing_out_deletes_the_places(phone: Phone) -> None:
     await phone.sign_in()
     await expect(phone.button("Options 1")).to_be_visible()
     await phone.tap("Sign out")
+    await expect(phone.page.get_by_role("dialog")).to_contain_text("deletes the places")
+    await phone.tap("Not now")
+    await expect(phone.button("Options 1")).to_be_visible()
+    await phone.tap("Sign out")
+    await phone.page.get_by_role("dialog").get_by_role("button", name="Sign out").click()
     await expect(phone.button("Options")).to_be_visible()
     assert "Mill Lane" not in await phone.page.evaluate("JSON.stringify(localStorage)")
 

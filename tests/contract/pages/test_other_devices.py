@@ -69,6 +69,7 @@ async def test_another_browser_takes_part_only_after_continue_here(
     await other.page.reload()
     await expect(other.page.locator("#watch-state")).to_contain_text("you can lock your phone")
     await expect(other.button("Continue here")).to_be_hidden()
+    await expect(other.page.get_by_text("set them again on this device")).to_be_visible()
     await other.check("battery-4-continued")
 
 
