@@ -96,7 +96,7 @@ async def test_peoples_words_stay_text(stack: Stack, page: Page) -> None:
 async def test_its_links_lead_to_the_platform(stack: Stack, page: Page) -> None:
     for name in ("Console", "API", "Manual"):
         link = await page.get_by_role("link", name=name, exact=True).get_attribute("href")
-        assert "<h1" in httpx.get(link).text, name
+        assert "<title" in httpx.get(link).raise_for_status().text, name
     async with page.expect_popup() as opened:
         await page.get_by_role("link", name="Operate").click()
     desk = await opened.value
