@@ -18,6 +18,7 @@ from starlette.routing import Route
 
 from api.callers.admission import Admission
 from api.catalogue.cache import Catalogue
+from api.http.responses import response
 from api.rpc.call import Dispatcher
 from api.rpc.route_engine import OSRM_PATH
 from api.schemas.osrm_answers import RESPONSE_FIELDS, WALK_FIELDS
@@ -93,9 +94,7 @@ class Osrm:
             if refusal.status not in (400, 422):
                 raise
             status, answer = 400, _osrm_error(refusal)
-        response = Response(orjson.dumps(answer), status)
-        response.raw_headers.extend([JSON, PRIVATE, NOSNIFF, *admitted])
-        return response
+        return response(status, [JSON, PRIVATE, NOSNIFF, *admitted], orjson.dumps(answer))
 
     async def _routes(self, request: Request, caller: Caller) -> dict[str, Any]:
         profile, positions = _address(request.path_params["address"])

@@ -19,6 +19,7 @@ from api.callers.tokens import ANONYMOUS
 from api.catalogue.cache import Catalogue
 from api.catalogue.refusals import refusal
 from api.database.servers import Servers
+from api.http.responses import response
 from api.shared.errors import JSON, NOSNIFF
 
 PATH = "/tiles"
@@ -64,7 +65,7 @@ class Tiles:
         body = (await self._read(request, _DESCRIPTION, layer, address))[0].encode()
         if layer is None:
             body = orjson.dumps(orjson.loads(body) | {"style": self._style_url})
-        return _response(body, JSON, _FOR_A_MOMENT, NOSNIFF)
+        return response(200, [JSON, _FOR_A_MOMENT, NOSNIFF], body)
 
     async def _tile(self, request: Request) -> Response:
         asked = request.path_params
@@ -77,7 +78,7 @@ class Tiles:
             if "gzip" in request.headers.get("accept-encoding", ""):
                 tile = igzip.compress(tile, 1, mtime=0)
                 headers.append((b"content-encoding", b"gzip"))
-        return _response(tile, *headers, NOSNIFF)
+        return response(200, [*headers, NOSNIFF], tile)
 
     async def _read(self, request: Request, statement: str, *arguments: Any) -> asyncpg.Record:
         """Apply the rate limit, run a statement, and return its only row. The request's query
@@ -96,9 +97,3 @@ class Tiles:
         except asyncpg.PostgresError as error:
             raise refusal(error, contents.statuses, is_known=False) from None
         return row
-
-
-def _response(body: bytes, *headers: tuple[bytes, bytes]) -> Response:
-    answer = Response(body)
-    answer.raw_headers.extend(headers)
-    return answer

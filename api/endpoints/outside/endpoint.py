@@ -18,6 +18,7 @@ from api.endpoints.outside.engines import Outside
 from api.endpoints.outside.formats import Trip
 from api.endpoints.outside.google_routes import GoogleWalk
 from api.endpoints.outside.http import Json
+from api.http.responses import response
 from api.rpc.body import json_body, named_arguments
 from api.rpc.call import Dispatcher
 from api.rpc.read import in_address
@@ -61,9 +62,7 @@ class OutsideRoutes:
             )
 
         answer = await self._walks(ours, named)
-        response = Response(orjson.dumps(answer))
-        response.raw_headers.extend([JSON, PRIVATE, NOSNIFF, *admitted])
-        return response
+        return response(200, [JSON, PRIVATE, NOSNIFF, *admitted], orjson.dumps(answer))
 
     async def _arguments(self, request: Request) -> Json:
         """Read the arguments of `safe_routes`, accepting `at` as an alias of `depart_at`."""
