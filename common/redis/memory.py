@@ -1,8 +1,10 @@
 """Notice that a Redis master is full. It then answers pings and reads, but refuses writes."""
 
 import logging
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Any
+
+from common.redis.node_faults import NodeFaults
 
 _FULL = 0.99
 """The share of its limit at which a node counts as full. A full node hovers just around the limit,
@@ -12,16 +14,8 @@ because keys expire and clients' buffers shrink.
 _log = logging.getLogger(__name__)
 
 
-class FullNodes:
+class FullNodes(NodeFaults):
     """The masters that were full at their last check."""
-
-    def __init__(self) -> None:
-        self._sentences: dict[str, str] = {}
-
-    @property
-    def sentences(self) -> list[str]:
-        """One sentence for an operator about each full master."""
-        return list(self._sentences.values())
 
     def record(self, node: str, memory: Mapping[str, Any]) -> None:
         """Take a node's reply to INFO MEMORY, and log it if the node became full or recovered."""
@@ -38,7 +32,3 @@ class FullNodes:
             self._sentences[node] = sentence
         elif self._sentences.pop(node, None):
             _log.info("[redis.has_room] Redis at %s has room again, so people can sign in.", node)
-
-    def keep_only(self, masters: Collection[str]) -> None:
-        """Forget the nodes that are no longer masters."""
-        self._sentences = {node: text for node, text in self._sentences.items() if node in masters}

@@ -6,7 +6,7 @@ calls each command once instead. A test keeps its lists complete.
 
 import json
 import logging
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
 from redis import exceptions
@@ -15,6 +15,7 @@ from redis.crc import key_slot
 
 from common.redis.failures import is_forbidden
 from common.redis.keys import sessions_key
+from common.redis.node_faults import NodeFaults
 
 FOR_SIGN_IN = (
     *("TIME", "LPUSH key 1", "LINDEX key 0", "LTRIM key 1 0"),
@@ -63,20 +64,15 @@ async def first_refused(node: ClusterNode, key: str, commands: Sequence[str]) ->
     return found.decode() if found else None
 
 
-class RefusingNodes:
+class RefusingNodes(NodeFaults):
     """The masters that refuse a command which signing in needs.
 
     The probe writes, so it runs only after `suspect`, and then until the master passes it.
     """
 
     def __init__(self) -> None:
-        self._sentences: dict[str, str] = {}
+        super().__init__()
         self._passed: set[str] | None = None
-
-    @property
-    def sentences(self) -> list[str]:
-        """One sentence for an operator about each refusing master."""
-        return list(self._sentences.values())
 
     def suspect(self) -> None:
         """Probe every master at its next check."""
@@ -100,7 +96,3 @@ class RefusingNodes:
         passed.add(name)
         if self._sentences.pop(name, None):
             _log.info("[redis.runs_scripts] Redis at %s runs our scripts again.", name)
-
-    def keep_only(self, masters: Collection[str]) -> None:
-        """Forget the nodes that are no longer masters."""
-        self._sentences = {node: text for node, text in self._sentences.items() if node in masters}
