@@ -96,7 +96,8 @@ async def test_peoples_words_stay_text(stack: Stack, page: Page) -> None:
 async def test_its_links_lead_to_the_platform(stack: Stack, page: Page) -> None:
     for name in ("Console", "API", "Manual"):
         link = await page.get_by_role("link", name=name, exact=True).get_attribute("href")
-        assert "<title" in httpx.get(link).raise_for_status().text, name
+        heading = "<strong>Safe Route API</strong>" if name == "API" else "<h1"
+        assert heading in httpx.get(link).raise_for_status().text, name
     async with page.expect_popup() as opened:
         await page.get_by_role("link", name="Operate").click()
     desk = await opened.value
