@@ -98,7 +98,7 @@ class Network:
     lamps: NDArray[np.uint16]
     """The index of the link's hours in `lamp_hours`."""
     unlit_penalty: Floats
-    """What is added to `night_penalty` while the link's lamps are off."""
+    """This penalty is added to `night_penalty` while the link's lamps are off."""
     is_threshold: NDArray[np.bool_]
     """Whether the link leads onto private ground."""
     is_step_barrier: NDArray[np.bool_]

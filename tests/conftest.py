@@ -299,7 +299,7 @@ def own_db(shared_database: str, primary: Primary) -> Iterator[psycopg.Connectio
 
 @pytest.fixture(scope="session")
 def rules(primary: Primary, template: NoopExecutor) -> Rules:
-    """What OSM tags mean in a new database."""
+    """Return the tag rules of a newly installed database."""
     with primary.copy(template, "rules"), psycopg.connect(primary.conninfo("rules")) as connection:
         return read_rules(connection)
 

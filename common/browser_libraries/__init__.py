@@ -36,7 +36,7 @@ class Library:
     files: Mapping[str, str]
     """Each file's name in our folder, and its path in the package."""
     loss: str
-    """What users notice if the library is missing."""
+    """The effect on users if the library is missing, as a clause for a warning."""
 
 
 LIBRARIES = (

@@ -29,7 +29,7 @@ class Access(NamedTuple):
 
 
 class Reserved(NamedTuple):
-    """What only one group may pass: a flag for each edge, and one for the gate at each end."""
+    """Flags for the edges, and for the gates at their ends, that only one group may pass."""
 
     ways: Flags
     gates: Flags
@@ -55,7 +55,7 @@ def find(
     is_through = np.array([way.highway in rules.through_road for way in ways], bool)[edges.way]
     size = edges.length_m() + rules.largest_estate_m * is_through
     outer = _layout(edges.ends, either, island, size, rules)
-    # What is for residents keeps its own thresholds. Otherwise a zoo's staff gate would cost a
+    # Residents' ways keep their own thresholds. Otherwise a zoo's staff gate would cost a
     # visitor no more than its entrance.
     inner = _layout(edges.ends, residents, island, size, rules)
     is_threshold, is_gate = outer.is_threshold | inner.is_threshold, outer.is_gate | inner.is_gate

@@ -36,7 +36,7 @@ class Way(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """Who may enter some grounds, and when."""
+    """The opening hours of some grounds, and the group that they admit."""
 
     hours: TimedTags | None
     admits: Literal["everybody", "customers", "residents"]
@@ -61,7 +61,7 @@ class Area:
     lines: list[int] = field(default_factory=list)
     """The indexes in `Lines` of the lines that form the area's outline."""
     unfenced_entry: Entry | None = None
-    """What is left of `entry` if the grounds turn out to have no fence and no gate."""
+    """This replaces `entry` if the grounds turn out to have no fence and no gate."""
     is_enclosed: bool = False
     is_solid: bool = False
 

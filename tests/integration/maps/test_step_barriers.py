@@ -1,4 +1,4 @@
-"""What an import stores about steps, kerbs, lifts and separate sidewalks."""
+"""An import records steps, kerbs, lifts and separate sidewalks."""
 
 from collections.abc import Callable
 from typing import Any
