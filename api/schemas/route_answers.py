@@ -39,7 +39,8 @@ _NEEDS = nullables(METRES, "step_free_unknown_m", "keep_away_m")
 _CAUTION = one_of(
     *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
     *("unknown", "partly_known", "unreliable", "untested", "more_crime", "slightly_more_crime"),
-    *("step_free_unknown", "step_free_old_map", "inside_keep_away", "approaches_keep_away"),
+    *("step_free_unknown", "step_free_old_map", "step_free_carriageway"),
+    *("inside_keep_away", "approaches_keep_away"),
 )
 _ADVANTAGE = one_of("less_crime", "slightly_less_crime", "less_isolation", "less_traffic")
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))

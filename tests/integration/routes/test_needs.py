@@ -50,6 +50,12 @@ SCENES = {
         (PATH, [(0, 0), (150, -120), (300, 0)]),
         BEYOND,
     ],
+    "blocked sidewalk": [
+        ("highway=primary|lanes=4|maxspeed=50|sidewalk=separate", ACROSS),
+        (f"{PATH}|footway=sidewalk", [(0, 0), (5, 8), (150, 8), (295, 8), (300, 0)]),
+        ("barrier=kerb|kerb=raised", [(150, 8)]),
+        BEYOND,
+    ],
 }
 
 
@@ -189,6 +195,13 @@ def test_an_old_map_avoids_steps_and_asks_for_an_import(shared_db: psycopg.Conne
     found = answers[0]["features"][0]["properties"]
     assert found["length_m"] == found["step_free_unknown_m"] == about(900)
     assert "step_free_old_map" in found["cautions"]
+
+
+def test_a_step_free_walk_says_when_it_leaves_the_sidewalk(walk: Any) -> None:
+    found = walk(trip("blocked sidewalk", end=(350, 0)), step_free=True)
+    assert "step_free_carriageway" in found["cautions"]
+    assert "For 300 m, the walk follows the carriageway" in found["notice"]
+    assert "step_free_carriageway" not in walk(trip("kerb"), step_free=True)["cautions"]
 
 
 @pytest.mark.parametrize(

@@ -6,15 +6,18 @@ set enable_seqscan = 'off'
 set jit = 'off'
 as $$
 declare
+    c_junction_m constant float8 := 20; -- Crossing at a junction can take this much of a carriageway.
     v_report core.needs_report;
+    v_carriageway_m float8;
     v_is_map_old boolean;
     v_is_nearer boolean; -- This stays null unless the walk enters a circle.
 begin
     if p_trip.is_step_free then
         select
             core.rounded(sum(abs(u.ends - u.begins) * e.length_m * (e.is_step_free_known is not true)::integer), 0.1),
-            bool_or(e.is_step_free_known is null)
-        into v_report.step_free_unknown_m, v_is_map_old
+            bool_or(e.is_step_free_known is null),
+            sum(abs(u.ends - u.begins) * e.length_m) filter (where e.has_separate_sidewalk)
+        into v_report.step_free_unknown_m, v_is_map_old, v_carriageway_m
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
         inner join core.road_edges as e on e.edge_id = u.edge_id;
     end if;
@@ -29,12 +32,15 @@ begin
     v_report.cautions := array_remove(array[
         case when v_is_nearer is not null then 'inside_keep_away' end,
         case when v_is_nearer then 'approaches_keep_away' end,
+        case when v_carriageway_m > c_junction_m then 'step_free_carriageway' end,
         case when v_is_map_old then 'step_free_old_map' end,
         case when v_report.step_free_unknown_m > 0 then 'step_free_unknown' end
     ], null);
     v_report.warning := nullif(concat_ws(' ',
         case when v_is_nearer is not null then 'The walk begins, stops or ends inside an area to keep away from.' end,
         case when v_is_nearer then 'On the way, it comes even nearer to that place.' end,
+        case when v_carriageway_m > c_junction_m then format(
+            'For %s m, the walk follows the carriageway instead of the sidewalk.', round(v_carriageway_m)) end,
         case when v_report.step_free_unknown_m > 0 then format(
             'For %s of the walk''s %s m, the map does not say whether the way is step-free.',
             round(v_report.step_free_unknown_m), round(core.rounded(p_walk.length_m, 0.1))) end), '');
