@@ -104,6 +104,7 @@ def saferoute_killed(at: str, *arguments: object, call: int = 1, **environment: 
 
 
 def _run_until(at: str, call: int, arguments: tuple[object, ...], known: dict[str, str]) -> None:
+    os.environ.clear()  # The fork server keeps the environment of the test that started it.
     module, _, name = at.rpartition(".")
     place = importlib.import_module(f"ops.{module}")
     function, calls = getattr(place, name), count(1)
