@@ -7,7 +7,7 @@ from api.catalogue.lists import columns_of
 from api.openapi.portable import portable, portable_paths
 from api.schemas.answers import ARGUMENTS, COMPONENTS, ERRORS, PATHS, SUBJECTS
 from api.schemas.functions import Column, Described, Parameter
-from api.schemas.shapes import SCHEMAS
+from api.schemas.shapes import SCHEMAS, ref
 from api.schemas.types import Schema, default_of, nullable, schema_of
 
 VERSION = "3.1.1"
@@ -51,6 +51,8 @@ def document(
     known = {name: subject for subject, answers in SUBJECTS.items() for name in answers}
     subjects = {one.name: "Views" if one.is_view else known.get(one.name, "Other") for one in found}
     paths = {function.path: _path(function, subjects[function.name]) for function in found}
+    if search := paths.get("/rpc/safe_routes"):
+        paths["/outside-routes"] = {"post": _outside_routes(search["post"])}
     paths |= PATHS
     tags = [tag for ways in paths.values() for way in ways.values() for tag in way.get("tags", ())]
     headings = dict.fromkeys((*SUBJECTS, *tags))
@@ -128,6 +130,18 @@ def _path(function: Described, subject: str) -> dict[str, Any]:
     if not function.is_volatile and all(parameter.name for parameter in function.parameters):
         ways["get"] = _get_operation(function, subject, headers)
     return ways
+
+
+def _outside_routes(search: Mapping[str, Any]) -> dict[str, Any]:
+    """Describe `/outside-routes`, which takes the arguments of the operation `safe_routes`."""
+    answer = {"description": "The result.", "content": _json(ref("OutsideRoutes"))}
+    return {
+        "operationId": "outside_routes",
+        "tags": search["tags"],
+        "summary": "Return the walks of safe_routes, and those of other routing engines.",
+        "requestBody": search["requestBody"],
+        "responses": {**search["responses"], "200": answer},
+    }
 
 
 def _get_operation(function: Described, subject: str, headers: Iterable[str]) -> dict[str, Any]:

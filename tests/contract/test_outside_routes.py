@@ -2,6 +2,7 @@
 engines fail.
 """
 
+import json
 import time
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -9,7 +10,9 @@ from typing import Any
 import httpx
 import psycopg
 import pytest
+from jsonschema import Draft202012Validator
 
+from api.openapi.__main__ import FILE
 from tests.support.answers import assert_error
 from tests.support.metrics import answered
 from tests.support.nginx import running_gateway
@@ -109,7 +112,10 @@ def caller(asking: Api, engines: StandIn) -> Iterator[httpx.Client]:
 
 
 def labels(answer: httpx.Response) -> list[str]:
+    """Return the labels of the walks, after checking the response against the OpenAPI document."""
     assert answer.status_code == 200, answer.text
+    schema = json.loads(FILE.read_text()) | {"$ref": "#/components/schemas/OutsideRoutes"}
+    Draft202012Validator(schema).validate(answer.json())
     return [feature["properties"]["label"] for feature in answer.json()["features"]]
 
 

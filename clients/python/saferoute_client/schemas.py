@@ -491,6 +491,32 @@ class OsrmWaypoint(TypedDict):
     hint: str
 
 
+class MuchSaferWalk(TypedDict):
+    aversion: float
+    length_m: float
+    duration_s: float
+    exposure: float
+    isolated_m: float
+
+
+class Step1(TypedDict):
+    instruction: str
+    is_private: bool
+    street: str | None
+    metres: float
+    risk: float | None
+    isolated_m: float
+    fast_road_m: float | None
+    unmarked_crossings: int | None
+
+
+class RiskyStretch(TypedDict):
+    from_m: float
+    to_m: float
+    risk: float
+    incidents: dict[str, int]
+
+
 class FoundPlace(TypedDict):
     name: str
     kind: str
@@ -564,25 +590,7 @@ class IsolatedStretch(TypedDict):
     lat: float
 
 
-class Step1(TypedDict):
-    instruction: str
-    is_private: bool
-    street: str | None
-    metres: float
-    risk: float | None
-    isolated_m: float
-    fast_road_m: float | None
-    unmarked_crossings: int | None
-
-
-class RiskyStretch(TypedDict):
-    from_m: float
-    to_m: float
-    risk: float
-    incidents: dict[str, int]
-
-
-class Properties(TypedDict):
+class Properties1(TypedDict):
     label: str | None
     warning: str | None
     cautions: list[
@@ -601,6 +609,7 @@ class Properties(TypedDict):
             "slightly_more_crime",
             "step_free_unknown",
             "step_free_old_map",
+            "step_free_carriageway",
             "inside_keep_away",
             "approaches_keep_away",
         ]
@@ -636,15 +645,7 @@ class Properties(TypedDict):
 class Route(TypedDict):
     type: Literal["Feature"]
     geometry: Geometry
-    properties: Properties
-
-
-class MuchSaferWalk(TypedDict):
-    aversion: float
-    length_m: float
-    duration_s: float
-    exposure: float
-    isolated_m: float
+    properties: Properties1
 
 
 class Routes(TypedDict):
@@ -693,17 +694,17 @@ class Departures(TypedDict):
     departures: list[Departure]
 
 
-class Geometry3(TypedDict):
+class Geometry4(TypedDict):
     type: Literal["Polygon"]
     coordinates: list[list[list[float]]]
 
 
-class Geometry4(TypedDict):
+class Geometry5(TypedDict):
     type: Literal["MultiPolygon"]
     coordinates: list[list[list[list[float]]]]
 
 
-class Properties1(TypedDict):
+class Properties2(TypedDict):
     kind: Literal["area"]
     streets_m: float
     step_free_unknown_m: float | None
@@ -712,16 +713,16 @@ class Properties1(TypedDict):
 
 class Features(TypedDict):
     type: Literal["Feature"]
-    geometry: Geometry3 | Geometry4
-    properties: Properties1
+    geometry: Geometry4 | Geometry5
+    properties: Properties2
 
 
-class Geometry5(TypedDict):
+class Geometry6(TypedDict):
     type: Literal["MultiLineString"]
     coordinates: list[list[list[float]]]
 
 
-class Properties2(TypedDict):
+class Properties3(TypedDict):
     kind: Literal["street"]
     street: str | None
     metres: float
@@ -735,8 +736,8 @@ class Properties2(TypedDict):
 
 class Features1(TypedDict):
     type: Literal["Feature"]
-    geometry: Geometry5
-    properties: Properties2
+    geometry: Geometry6
+    properties: Properties3
 
 
 class Reach(TypedDict):
@@ -753,7 +754,7 @@ class Reach(TypedDict):
     features: list[Features | Features1]
 
 
-class Geometry6(TypedDict):
+class Geometry7(TypedDict):
     type: Literal["LineString"]
     coordinates: list[list[float]]
 
@@ -765,7 +766,7 @@ class Segment(TypedDict):
     covered_share: float
     isolated_m: float
     isolation_reason: str | None
-    geometry: Geometry6
+    geometry: Geometry7
 
 
 class Safety(TypedDict):
@@ -800,12 +801,12 @@ class Risk(TypedDict):
     notice: str | None
 
 
-class Geometry7(TypedDict):
+class Geometry8(TypedDict):
     type: Literal["Point"]
     coordinates: list[float]
 
 
-class Properties3(TypedDict):
+class Properties4(TypedDict):
     distance_m: float
     category: str
     offence_class: str | None
@@ -814,10 +815,10 @@ class Properties3(TypedDict):
     reported_by: Literal["people", "police"]
 
 
-class Feature(TypedDict):
+class Feature1(TypedDict):
     type: Literal["Feature"]
-    geometry: Geometry7
-    properties: Properties3
+    geometry: Geometry8
+    properties: Properties4
 
 
 class Crimes(TypedDict):
@@ -830,7 +831,7 @@ class Crimes(TypedDict):
     data_until: str | None
     is_covered: bool | None
     is_complete: bool
-    features: list[Feature]
+    features: list[Feature1]
 
 
 class City(TypedDict):
@@ -991,7 +992,7 @@ class OwnTracksMessage(TypedDict):
     batt: NotRequired[float]
 
 
-class Properties4(TypedDict):
+class Properties5(TypedDict):
     timestamp: NotRequired[str]
     horizontal_accuracy: NotRequired[float]
     speed: NotRequired[float]
@@ -1000,8 +1001,8 @@ class Properties4(TypedDict):
 
 class OverlandLocation(TypedDict):
     type: Literal["Feature"]
-    geometry: Geometry7
-    properties: Properties4
+    geometry: Geometry8
+    properties: Properties5
 
 
 class OverlandBatch(TypedDict):
@@ -1019,12 +1020,12 @@ class Journey(TypedDict):
     to_lat: float | None
 
 
-class Geometry9(TypedDict):
+class Geometry10(TypedDict):
     type: Literal["LineString"]
     coordinates: list[list[float]]
 
 
-class Properties5(TypedDict):
+class Properties6(TypedDict):
     points: int
     length_m: float
     first_point_at: str
@@ -1043,8 +1044,8 @@ class Properties5(TypedDict):
 
 class Track(TypedDict):
     type: Literal["Feature"]
-    geometry: Geometry9
-    properties: Properties5
+    geometry: Geometry10
+    properties: Properties6
 
 
 class QuarantinedItem(TypedDict):
@@ -1913,6 +1914,99 @@ class Fix(TypedDict):
     speed_mps: NotRequired[float | None]
     accuracy_m: NotRequired[float | None]
     battery_pct: NotRequired[float | None]
+
+
+class Properties(TypedDict):
+    label: str | None
+    warning: NotRequired[str | None]
+    cautions: NotRequired[
+        list[
+            Literal[
+                "steps",
+                "forbidden_crossing",
+                "fast_road",
+                "risky",
+                "isolated",
+                "private",
+                "unknown",
+                "partly_known",
+                "unreliable",
+                "untested",
+                "more_crime",
+                "slightly_more_crime",
+                "step_free_unknown",
+                "step_free_old_map",
+                "step_free_carriageway",
+                "inside_keep_away",
+                "approaches_keep_away",
+            ]
+        ]
+    ]
+    advantages: NotRequired[
+        list[Literal["less_crime", "slightly_less_crime", "less_isolation", "less_traffic"]]
+    ]
+    aversion: NotRequired[float]
+    aversions: NotRequired[list[float]]
+    best_for: NotRequired[float]
+    length_m: float
+    duration_s: float
+    exposure: NotRequired[float | None]
+    risk: NotRequired[float | None]
+    length_diff_m: NotRequired[float | None]
+    exposure_diff: NotRequired[float | None]
+    proven_optimal: NotRequired[bool]
+    covered_share: NotRequired[float]
+    lit_m: NotRequired[float]
+    unlit_m: NotRequired[float]
+    light_unknown_m: NotRequired[float]
+    isolated_m: NotRequired[float]
+    isolated_stretches: NotRequired[list[IsolatedStretch]]
+    fast_road_m: NotRequired[float | None]
+    unmarked_crossings: NotRequired[int | None]
+    step_free_unknown_m: NotRequired[float | None]
+    keep_away_m: NotRequired[float | None]
+    forbidden_crossings: NotRequired[int | None]
+    method: NotRequired[str]
+    steps: NotRequired[list[Step1]]
+    risky_stretches: NotRequired[list[RiskyStretch]]
+    guidance: NotRequired[OsrmRoute]
+    source: NotRequired[str]
+    attribution: NotRequired[str]
+    show_on: NotRequired[str]
+
+
+class Feature(TypedDict):
+    type: Literal["Feature"]
+    geometry: Geometry
+    properties: Properties
+
+
+class OutsideRoutes(TypedDict):
+    type: Literal["FeatureCollection"]
+    city: NotRequired[str]
+    time_zone: NotRequired[str]
+    local_time: NotRequired[str]
+    weekday: NotRequired[str]
+    hour: NotRequired[int]
+    is_dark: NotRequired[bool]
+    data_from: NotRequired[str | None]
+    data_until: NotRequired[str | None]
+    is_data_old: NotRequired[bool]
+    walking_speed_mps: NotRequired[float]
+    start_distance_m: NotRequired[float]
+    end_distance_m: NotRequired[float]
+    is_start_distant: NotRequired[bool]
+    is_end_distant: NotRequired[bool]
+    start_obstacle: NotRequired[str | None]
+    end_obstacle: NotRequired[str | None]
+    notice: str | None
+    max_detour: NotRequired[float | None]
+    much_safer_walk: NotRequired[MuchSaferWalk | None]
+    features: list[Feature]
+    waypoints: NotRequired[list[OsrmWaypoint]]
+    google_duration_s: NotRequired[float | None]
+    google_attribution: NotRequired[str]
+    google_warning: NotRequired[str]
 
 
 class Place(TypedDict):

@@ -145,6 +145,8 @@ def test_no_value_of_an_evening_is_lost(app: DartClient, city_database) -> None:
     for shape in ("polyline6", "geojson"):
         options = {"geometries": shape, **dict.fromkeys(extras, True)}
         app.get("/route/v1/safest/-1.991,51.213;-1.972,51.226", params=options)
+    trip = {"from_lon": -1.991, "from_lat": 51.213, "to_lon": -1.972, "to_lat": 51.226}
+    app.post("/outside-routes", json=trip)
 
     print(f"Decoded {len(app.decoded)} responses.")
     assert not app.problems, "\n".join(sorted(app.problems))
