@@ -4,24 +4,30 @@ All junctions at which a link leaves the area are merged into one node, as if wa
 nothing. If the best path still avoids that node, it is the best in the whole city.
 """
 
+from collections.abc import Sequence
+
 import numpy as np
 
 from common.graphs.hierarchy import NEVER, Numbers, Path
 from common.graphs.portable_search import PortableSearch
 from routing.network import Floats, Network, arcs
-from routing.restrictions import Restrictions
+from routing.restrictions import Circle, Restrictions
 
 
 class AreaTooSmallError(Exception):
     """A better path may lead through links outside the area."""
 
 
-def links_around(network: Network, first: int, last: int, attempt: int) -> Numbers:
+def links_around(
+    network: Network, first: int, last: int, attempt: int, circles: Sequence[Circle]
+) -> Numbers:
     """Return the sorted links of a rectangle around two links, which grows with each attempt."""
     x, y = network.x[[first, last]], network.y[[first, last]]
+    distance = float(np.hypot(np.ptp(x), np.ptp(y)))
+    depth = max([0, *(each.radius - np.abs(x + 1j * y - each.centre).min() for each in circles)])
     # Reaching the border from both ends must cost more than the walk, which needs a margin of over
-    # half its length.
-    margin = (200 + 0.7 * float(np.hypot(np.ptp(x), np.ptp(y)))) * 1.6**attempt
+    # half its length. A walk may also leave a circle on its far side, as in core.first_slack.
+    margin = (200 + 0.7 * distance + min(depth, 2 * distance)) * 1.6**attempt
     strip = np.flatnonzero((network.x >= x.min() - margin) & (network.x <= x.max() + margin))
     north = network.y[strip]
     found: Numbers = strip[(north >= y.min() - margin) & (north <= y.max() + margin)]
@@ -43,11 +49,10 @@ class Area:
         source, target = np.split(self._merged[ends], 2)
         forth, back = arcs(network.direction[links])
         tails = np.concatenate([source[forth], target[back]])
-        order = np.argsort(tails, kind="stable")
-        self._tails = tails[order]
-        self._heads = np.concatenate([target[forth], source[back]])[order]
-        self._arc_link = np.concatenate([forth, back])[order]
-        self._is_forth = order < len(forth)
+        self._heads = np.concatenate([target[forth], source[back]])
+        self._graph = PortableSearch(self._outside + 1, tails, self._heads, NEVER)
+        self._arc_link = np.concatenate([forth, back])
+        self._forth = len(forth)
         self._priced: tuple[Restrictions, Floats] | None = None
 
     def extra_metres(self, restrictions: Restrictions) -> Floats:
@@ -63,10 +68,8 @@ class Area:
 
         Nodes and arcs are numbered as in the whole network. Raises AreaTooSmallError.
         """
-        graph = PortableSearch(
-            self._outside + 1, self._tails, self._heads, costs[self._arc_link], NEVER
-        )
-        found = graph.search(self._own(starts), self._own(ends), radius=NEVER)
+        self._graph.set_costs(costs[self._arc_link])
+        found = self._graph.search(self._own(starts), self._own(ends), radius=NEVER)
         if found is None:
             return None
         cost, path, first, last = found
@@ -75,7 +78,9 @@ class Area:
         links = self.links[self._arc_link[path]]
         forth, back = np.split(self._network.arc_link, [self._network.forth])
         numbers = np.where(
-            self._is_forth[path], forth.searchsorted(links), len(forth) + back.searchsorted(links)
+            np.less(path, self._forth),
+            forth.searchsorted(links),
+            len(forth) + back.searchsorted(links),
         )
         return Path(cost, numbers.tolist(), int(self._nodes[first]), int(self._nodes[last]))
 

@@ -6,8 +6,10 @@ With a cost set, a search takes microseconds, but computing one takes a second i
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from common.graphs.hierarchy import Weights
-from routing.network import Network
+import numpy as np
+
+from common.graphs.hierarchy import Numbers, Weights
+from routing.network import Floats, Network
 
 _BYTES_PER_ARC, _BYTES_PER_NODE = 12, 30
 """These estimate the memory of a cost set. For Porto they give 4.5 MiB, and we measured 4.3 MiB."""
@@ -85,6 +87,14 @@ class CostSets:
     def limit(self) -> int:
         """The bytes that the sets may take."""
         return min(self._memory, _SETS_PER_CITY * sum(map(self._size_of, self._networks)))
+
+    def exact(self, key: Key, links: Numbers) -> Floats:
+        """Return the exact costs of some links, from a set if one is ready."""
+        if found := self.ready.get(replace(key, closures="", is_step_free=False)):
+            return np.asarray(found.exact)[links]
+        return self._networks[key.city_id].costs(
+            key.week_hour, key.aversion, links, is_dark=key.is_dark, lamps_off=key.lamps_off
+        )
 
     def pin(self, keys: Sequence[Key]) -> list[Key]:
         """Reserve memory for as many of `keys` as fit, in their order, and unpin all other sets.

@@ -225,7 +225,7 @@ class Engine:
         )
         detour = walk if is_restricted else self._search(trip, key, start, end)
         if detour and trip.restrictions.affect(trip.network, detour):
-            detour = _search_area(trip, key, start, end, trip.restrictions)[0]
+            detour = _search_area(self.costs, trip, key, start, end, trip.restrictions)[0]
         if detour and _thresholds(trip.network, detour) > _thresholds(trip.network, walk):
             return None  # The only way round leads over private ground, so SQL decides.
         return detour
@@ -238,13 +238,13 @@ class Engine:
                 return abs(piece[2] - piece[1]) * costs.exact[piece[0]]
 
             return least_walk(trip.network, costs.weights.search, cost_of, start, end)
-        walk, links = _search_area(trip, key, start, end, UNRESTRICTED)
+        walk, links = _search_area(self.costs, trip, key, start, end, UNRESTRICTED)
         trip.request.misses[key] = trip.request.misses.get(key, 0) + links
         return walk
 
 
 def _search_area(
-    trip: _Trip, key: Key, start: Point, end: Point, restrictions: Restrictions
+    cost_sets: CostSets, trip: _Trip, key: Key, start: Point, end: Point, restrictions: Restrictions
 ) -> tuple[list[Piece] | None, int]:
     """Search ever larger areas. Return the best walk, and the number of links in the last one."""
     network, request = trip.network, trip.request
@@ -260,13 +260,14 @@ def _search_area(
         return abs(until - begin) * whole + units * restrictions.surcharge(piece)
 
     while True:
-        area = request.area
-        links = area.links if area else links_around(network, start[0], end[0], request.attempt)
+        if area := request.area:
+            links = area.links
+        else:
+            circles = trip.restrictions.circles
+            links = links_around(network, start[0], end[0], request.attempt, circles)
         request.budget.spend(len(links))
         area = request.area = area or Area(network, links)
-        exact = network.costs(
-            key.week_hour, key.aversion, links, is_dark=key.is_dark, lamps_off=key.lamps_off
-        )
+        exact = cost_sets.exact(key, links)
         costs = network.rounded(exact, closed, links, is_step_free=key.is_step_free)
         if restrictions:
             costs[:] = np.minimum(costs + units * area.extra_metres(restrictions), NEVER)

@@ -85,7 +85,8 @@ class Weights:
         from common.graphs.portable_search import PortableSearch
 
         tails, heads = np.array(hierarchy.tails, np.int64), np.array(hierarchy.heads, np.int64)
-        self._portable = PortableSearch(hierarchy.nodes, tails, heads, costs, NEVER)
+        self._portable = PortableSearch(hierarchy.nodes, tails, heads, NEVER)
+        self._portable.set_costs(costs)
 
     def search(self, starts: list[tuple[int, int]], ends: list[tuple[int, int]]) -> Path | None:
         """Return the cheapest path from any start to any end, or None if there is no path.

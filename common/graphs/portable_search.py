@@ -1,7 +1,5 @@
 """Shortest paths with SciPy's Dijkstra, which needs no preparation and runs on any processor."""
 
-from collections.abc import Sequence
-
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array
@@ -18,26 +16,30 @@ nodes.
 class PortableSearch:
     """A network with one set of arc costs. Only one thread at a time may search it."""
 
-    def __init__(
-        self, nodes: int, tails: Numbers, heads: Numbers, costs: Numbers, never: int
-    ) -> None:
-        """Build the sparse matrix of the network.
+    def __init__(self, nodes: int, tails: Numbers, heads: Numbers, never: int) -> None:
+        """Build the sparse matrix of the network. All arcs are closed until `set_costs`.
 
         An arc whose cost is `never` is closed, and `search` returns no path that costs `never` or
         more.
         """
         self._never = never
-        arcs = np.flatnonzero(costs < never)
-        arcs = arcs[np.argsort(tails[arcs], kind="stable")]
-        self._arcs: Sequence[int] = arcs.astype(np.int32).data
-        sample = costs[arcs[:: 1 + len(arcs) // 1000]]
-        self._first_radius = _FIRST_RADIUS * float(np.median(sample)) if len(arcs) else never
+        self._first_radius = float(never)
+        # NumPy sorts integers of up to 16 bits in linear time.
+        arcs = np.argsort(tails.astype(np.min_scalar_type(nodes)), kind="stable")
+        self._arcs = arcs.astype(np.int32)
         # To search from several starts at once, we add a virtual origin node with an arc to each
         # start. It is the last row of the matrix.
         self._origin = nodes
-        self._costs = costs[arcs].astype(np.float64)
+        self._costs = np.full(len(arcs), float(never))
         self._heads = heads[arcs].astype(np.int32)
-        self._rows = np.bincount(tails[arcs] + 1, minlength=nodes + 1).cumsum(dtype=np.int32)
+        self._rows = np.bincount(tails + 1, minlength=nodes + 1).cumsum(dtype=np.int32)
+
+    def set_costs(self, costs: Numbers) -> None:
+        """Replace the costs of all arcs."""
+        self._costs = costs.take(self._arcs).astype(np.float64)
+        sample = costs[:: 1 + len(costs) // 1000]
+        if len(sample := sample[sample < self._never]):
+            self._first_radius = _FIRST_RADIUS * float(np.median(sample))
 
     def search(
         self, starts: list[tuple[int, int]], ends: list[tuple[int, int]], radius: float = 0
@@ -66,7 +68,7 @@ class PortableSearch:
         while (tail := previous[node]) != self._origin:
             # If several arcs join the two nodes, the search has taken the cheapest.
             places = (each for each in range(rows[tail], rows[tail + 1]) if heads[each] == node)
-            arcs.append(self._arcs[min(places, key=self._costs.item)])
+            arcs.append(self._arcs.item(min(places, key=self._costs.item)))
             node = tail
         return int(cost), arcs[::-1], node, last
 
