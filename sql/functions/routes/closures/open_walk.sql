@@ -6,7 +6,7 @@ create or replace function core.open_walk(
     p_to_edge bigint,
     p_to_at point,
     p_at timestamptz,
-    p_aversion float8,
+    p_slack_m float8,
     p_straight_m float8,
     out arcs bigint[],
     out nodes bigint[],
@@ -23,7 +23,7 @@ declare
     v_open text;
 begin
     -- Most walks pass nothing that is closed. Such a walk is the best, because closures only remove other walks.
-    select w.* into arcs, nodes, cost from core.least_cost_walk(p_arcs, p_from_at, p_to_at, p_aversion) as w;
+    select w.* into arcs, nodes, cost from core.least_cost_walk(p_arcs, p_from_at, p_to_at, p_slack_m) as w;
     if cost is null or (
         select count(*) = 0 from core.closures_during(v_when.month, v_when.minutes, p_from_at, p_to_at, 0) as c
         where c.edge_id = any(arcs || p_to_edge) or c.vertex_id = any(nodes)
@@ -35,7 +35,7 @@ begin
     v_allowed := core.without_other_estates(p_arcs, arcs || array[p_from_edge, p_to_edge]);
     loop
         v_open := core.open_arcs(v_allowed, p_to_edge, v_when.month, v_when.minutes, p_from_at, p_to_at, v_free_m);
-        select w.* into arcs, nodes, cost from core.least_cost_walk(v_open, p_from_at, p_to_at, p_aversion) as w;
+        select w.* into arcs, nodes, cost from core.least_cost_walk(v_open, p_from_at, p_to_at, p_slack_m) as w;
         exit when cost is not null or not core.is_locked_in(v_open, p_from_at, p_to_at, v_is_on_closed_way);
         v_free_m := greatest(100, 2 * v_free_m);
     end loop;

@@ -12,11 +12,11 @@ begin
         inner join core.road_links as l on l.bounds && core.box_around(c.area)
         where l.city_id + 0 = any(p_city_ids) and case
             when l.length_m < (l.source_at <-> l.target_at) + 1 then false
-            when (l.bounds <-> center(c.area)) > radius(c.area) then false
+            when core.distance_to_box(center(c.area), l.bounds) > radius(c.area) then false
             when l.source_at ~= l.target_at then true
             -- A line of this length cannot stray further than this from the straight line between its ends.
             else sqrt(l.length_m ^ 2 - (l.source_at <-> l.target_at) ^ 2) / 2 > least(
-                (l.bounds <-> center(c.area)) / 10,
+                core.distance_to_box(center(c.area), l.bounds) / 10,
                 radius(c.area) - greatest(l.source_at <-> center(c.area), l.target_at <-> center(c.area)))
         end
     );

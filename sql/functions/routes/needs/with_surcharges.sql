@@ -18,17 +18,12 @@ with surcharges as (
 select format(
     $query$
     select arc, source, target, direction, source_at, target_at, cost + %L::float8 * coalesce(
-        (%L::jsonb -> arc::text)::float8,
-        case when box(source_at, target_at) && any(%L::box[]) then (
-            select round(sum(i.surcharge_m) * a.length_m / (source_at <-> target_at))
-            from unnest(%L::circle[]) as c (area), core.segment_in_circle(source_at, target_at, c.area) as i
-        ) end,
-        0) as cost
+        (%L::jsonb -> arc::text)::float8, round((%s) * length_m / nullif(source_at <-> target_at, 0)), 0) as cost
     from (%s) as a
     where arc <> all(%L::bigint[])
     $query$,
     1 + p_aversion, jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m)),
-    array(select core.box_around(c.area) from unnest(p_circles) as c (area)), p_circles, p_arcs,
+    (select coalesce(string_agg(core.arc_surcharge(c.area), ' + '), '0') from unnest(p_circles) as c (area)), p_arcs,
     coalesce(array_agg(s.arc) filter (where s.surcharge_m is null), '{}')
 )
 from surcharges as s

@@ -30,6 +30,7 @@ declare
     v_arcs text := core.path_arcs(
         p_city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark,
         p_lamps_off);
+    v_slack_m constant float8 := core.first_slack(v_from_at, v_to_at, p_aversion, p_entered_circles);
     v_is_restricted constant boolean := p_avoided <> '{}' or cardinality(p_near_pieces) > 0;
     v_allowed text;
     v_unrestricted bigint[];
@@ -63,14 +64,14 @@ begin
                 p_from_edge, p_from_fraction, p_to_edge, p_to_fraction);
         end if;
         if p_is_open and exists (select from core.road_closures as c where c.city_id in (p_city_id, v_ends.city_id)) then
-            v_walk := core.open_walk(p_city_id, v_allowed, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_straight_m);
+            v_walk := core.open_walk(p_city_id, v_allowed, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, v_slack_m, p_straight_m);
         else
-            v_walk := core.least_cost_walk(v_allowed, v_from_at, v_to_at, p_aversion);
+            v_walk := core.least_cost_walk(v_allowed, v_from_at, v_to_at, v_slack_m);
         end if;
         cost := v_walk.cost;
         exit when cost is not null or not v_is_restricted or v_unrestricted is not null;
         -- Try once more if even a walk without restrictions must pass through an estate.
-        v_unrestricted := (core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion)).arcs;
+        v_unrestricted := (core.least_cost_walk(v_arcs, v_from_at, v_to_at, v_slack_m)).arcs;
         exit when not exists (select from core.road_links as l where l.edge_id = any(v_unrestricted) and l.is_threshold);
     end loop;
     proven_optimal := cost is not null;

@@ -1,5 +1,5 @@
 create or replace function core.least_cost_walk(
-    p_arcs text, p_from_at point, p_to_at point, p_aversion float8,
+    p_arcs text, p_from_at point, p_to_at point, p_slack_m float8,
     out arcs bigint[], out nodes bigint[], out cost float8
 )
 language plpgsql stable strict parallel safe security invoker
@@ -7,9 +7,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_distance_m constant float8 := p_from_at <-> p_to_at;
-    -- The initial size of the search ellipse. This formula was the fastest of six that were tried on 80 walks of 2 km
-    -- in Porto, although they differed little.
-    v_slack_m float8 := 200 + (0.4 + 0.1 * least(p_aversion, 5)) * v_distance_m;
+    v_slack_m float8 := p_slack_m;
 begin
     loop
         -- Order by seq, because path_seq is wrong for the first and the last row in pgRouting 3.7.3.
@@ -29,5 +27,5 @@ end
 $$;
 
 comment on function core.least_cost_walk(text, point, point, float8) is
-'Find the least-cost walk over these arcs (core.path_arcs) from vertex -1 at p_from_at to vertex -2 at p_to_at (metres of the UTM zone). Returns its arcs, vertices and cost, or nulls if there is none. The search covers an ellipse that grows until the result is optimal, and p_aversion only sets its initial size. docs/explanations/routing.md proves that the result is optimal.';
+'Find the least-cost walk over these arcs (core.path_arcs) from vertex -1 at p_from_at to vertex -2 at p_to_at (metres of the UTM zone). Returns its arcs, vertices and cost, or nulls if there is none. The search covers an ellipse that grows until the result is optimal, and p_slack_m (core.first_slack) only sets its initial size. docs/explanations/routing.md proves that the result is optimal.';
 grant execute on function core.least_cost_walk(text, point, point, float8) to saferoute_api;

@@ -1,0 +1,24 @@
+create or replace function core.first_slack(p_from_at point, p_to_at point, p_aversion float8, p_circles circle[])
+returns float8
+language plpgsql immutable strict parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_distance_m constant float8 := p_from_at <-> p_to_at;
+    v_depth_m float8 := 0;
+    v_circle circle;
+begin
+    foreach v_circle in array p_circles loop
+        v_depth_m := greatest(
+            v_depth_m, radius(v_circle) - least(p_from_at <-> center(v_circle), p_to_at <-> center(v_circle)));
+    end loop;
+    -- Without circles, this formula was the fastest of six that were tried on 80 walks of 2 km in Porto, although they
+    -- differed little. A walk may leave a circle on its far side and come back, unless the trip is very short.
+    return 200 + (0.4 + 0.1 * least(p_aversion, 5)) * v_distance_m + 2 * least(v_depth_m, 2 * v_distance_m);
+end
+$$;
+
+comment on function core.first_slack(point, point, float8, circle[]) is
+'Returns the detour in metres that the first ellipse of core.least_cost_walk allows, between points that may lie in '
+'circles to keep away from (metres of the UTM zone). It affects only the speed of the search.';
+grant execute on function core.first_slack(point, point, float8, circle[]) to saferoute_api;
