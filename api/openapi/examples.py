@@ -44,7 +44,10 @@ def filled(document: bytes) -> bytes:
 
 def _add_examples(operation: dict[str, Any], own: dict[str, Any]) -> None:
     for parameter in operation.get("parameters", ()):
-        if parameter.get("required") and (value := _value(parameter["name"], parameter["schema"])):
+        if not parameter.get("required"):
+            # The viewer sends every parameter that has an example.
+            parameter.get("schema", {}).pop("examples", None)
+        elif value := _value(parameter["name"], parameter["schema"]):
             parameter["example"] = value
     body = operation.get("requestBody", {}).get("content", {}).get("application/json")
     if body and (arguments := body["schema"].get("properties")):

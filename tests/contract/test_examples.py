@@ -70,7 +70,12 @@ def test_the_examples_in_paths_work(city_api: Api) -> None:
     paths = document(city_api)["paths"]
     for path in ("/route/v1/{profile}/{coordinates}", "/tiles/{layer}/{z}/{x}/{y}.mvt"):
         values = {one.get("name"): one.get("example") for one in paths[path]["get"]["parameters"]}
-        assert httpx.get(city_api.url + path.format_map(values)).status_code == 200
+        query = {
+            one["name"]: one["schema"]["examples"][0]
+            for one in paths[path]["get"]["parameters"]
+            if one.get("in") == "query" and "examples" in one["schema"]
+        }
+        assert httpx.get(city_api.url + path.format_map(values), params=query).status_code == 200
 
 
 def test_the_introduction_has_no_broken_link(city_api: Api) -> None:

@@ -19,7 +19,7 @@ const OPTIONS = {
 let viewer;
 
 async function show() {
-  const token = field.value.trim().replace(/^Bearer /, "");
+  const token = field.value.replace(/Bearer |["',\s]/g, "");
   try {
     const response = await fetch("/docs/openapi.json", { headers: token ? { authorization: `Bearer ${token}` } : {} });
     const content = await response.json();
@@ -31,6 +31,9 @@ async function show() {
     viewer = globalThis.Scalar.createApiReference("#viewer", { ...OPTIONS, content, authentication });
     trouble.textContent = "";
   } catch (error) {
+    // The viewer would otherwise go on calling with the previous token.
+    viewer?.destroy();
+    viewer = undefined;
     trouble.textContent = `Could not load the endpoints: ${error.message}`;
     scrollTo(0, 0);
   }

@@ -42,8 +42,9 @@ async def test_a_token_is_checked_and_then_sent(town: Town, page: Page) -> None:
     await field.fill("mistyped")
     await field.press("Enter")
     await expect(trouble).to_contain_text("Could not load the endpoints")
+    await expect(page.get_by_role("button", name="Test Request")).to_have_count(0)
     header = bearer(sub=str(uuid4()))["Authorization"]
-    await field.fill(header)
+    await field.fill(f'"{header}",')
     await field.press("Enter")
     await expect(trouble).to_be_hidden()
     assert (await send_first_example(page)).request.headers["authorization"] == header
