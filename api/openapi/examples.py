@@ -30,7 +30,7 @@ def for_page(document: bytes, anonymous_document: bytes) -> bytes:
             _add_examples(operation, _PAGE["paths"].get(path, {}))
     tags = [tag for each in paths.values() for one in each.values() for tag in one.get("tags", ())]
     found["tags"].sort(key=lambda tag: tags.index(tag["name"]))
-    found["info"]["description"] = _PAGE["introduction"]
+    found["info"] |= {"description": _PAGE["introduction"], "x-example-id": "$id"}
     return orjson.dumps(found | {"paths": paths})
 
 

@@ -17,15 +17,19 @@ const OPTIONS = {
   orderSchemaPropertiesBy: "preserve",
 };
 let viewer;
+/** The id outlasts a renewed token, so that the reader can still end the walk or the SOS that an example began. */
+let exampleId;
 
 async function show() {
   const token = field.value.replace(/Bearer |["',\s]/g, "");
   try {
     const response = await fetch("/docs/openapi.json", { headers: token ? { authorization: `Bearer ${token}` } : {} });
-    const content = await response.json();
+    const answer = await response.json();
     if (!response.ok) {
-      throw new Error(content.message);
+      throw new Error(answer.message);
     }
+    exampleId ??= answer.info["x-example-id"];
+    const content = JSON.stringify(answer).replaceAll(answer.info["x-example-id"], exampleId);
     const authentication = token ? { preferredSecurityScheme: "token", securitySchemes: { token: { token } } } : {};
     viewer?.destroy();
     viewer = globalThis.Scalar.createApiReference("#viewer", { ...OPTIONS, content, authentication });

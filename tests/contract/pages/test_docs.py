@@ -1,5 +1,6 @@
 """`/docs` shows the API's reference as a page from which functions can be called."""
 
+import re
 from uuid import uuid4
 
 from playwright.async_api import Page, Response, expect
@@ -48,3 +49,17 @@ async def test_a_token_is_checked_and_then_sent(town: Town, page: Page) -> None:
     await field.press("Enter")
     await expect(trouble).to_be_hidden()
     assert (await send_first_example(page)).request.headers["authorization"] == header
+
+
+async def test_a_new_token_keeps_the_id_of_the_examples(town: Town, page: Page) -> None:
+    async with page.expect_response("**/docs/openapi.json") as first:
+        await page.goto(f"{town.api.url}/docs")
+    example_id = (await (await first.value).json())["info"]["x-example-id"]
+    await expect(page.locator("body")).to_contain_text("raise_sos")
+    await page.evaluate(
+        "() => { Scalar.createApiReference = (_, given) => { document.title = given.content; }; }"
+    )
+    field = page.get_by_label("Access token", exact=True)
+    await field.fill(bearer(sub=str(uuid4()))["Authorization"])
+    await field.press("Enter")
+    await expect(page).to_have_title(re.compile(f'"alert_id":"{example_id}"'))
