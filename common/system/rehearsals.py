@@ -50,7 +50,7 @@ class Rehearsals:
             self._obstacle = outcome
             logger.info(
                 "[rehearsal.skipped] Cannot rehearse an SOS because of %s. The first one on each "
-                "connection will be slower. See docs/how-to/share-the-connections.md.",
+                "connection will be slower. See docs/how-to/scale-out.md.",
                 outcome,
             )
         self._due_at[connection] = time.monotonic() + _REPEAT_S

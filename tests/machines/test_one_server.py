@@ -340,6 +340,6 @@ def test_the_everyday_commands_work_as_the_manual_writes_them(server: Machine) -
     assert server.run("saferoute psql analysts -XAtc 'select current_user'") == "analyst\n"
     assert "has no standby" in server.run("saferoute psql standby 2>&1 || test $? = 2")
     assert '"message"' in server.run("timeout 15 saferoute stack logs api-1 -f || test $? = 124")
-    page = (REPOSITORY / "docs/how-to/disk-nearly-full.md").read_text()
+    page = (REPOSITORY / "docs/how-to/troubleshoot.md").read_text()
     first_block = re.findall(r"^\$ (.*)", page.partition("## What to free")[0], re.M)
     assert "pg_wal" in server.run("\n".join(first_block))

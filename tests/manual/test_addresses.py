@@ -64,6 +64,7 @@ def test_released_addresses_keep_working(
         name = str(file.relative_to(docs).with_suffix(""))
         assert "<h1" in html(client, name)
         assert html(client, f"{name}.md") == html(client, name)
+        assert html(client, manual.as_html(f"{name}.md")) == html(client, name)
         prose = re.sub(r"(?ms)^ *```.*?^ *```", "", file.read_text())
         for heading in re.findall(r"(?m)^##+ (.*)", prose) if release in WITH_KEPT_ANCHORS else ():
             anchor = re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")

@@ -14,7 +14,7 @@ QUESTIONS = {
     "upgrading": "how-to/upgrade",
     "delete my account": "reference/auth",
     "panic button": "reference/alerts",
-    "sms not arriving": "how-to/look-after-dead-letters",
+    "sms not arriving": "how-to/look-after-alerts",
     "false alarm": "how-to/look-after-alerts",
     "site is down": "how-to/troubleshoot",
     "logout": "reference/auth",
@@ -72,7 +72,7 @@ async def test_the_site_turns_dark_with_the_device(page: Page) -> None:
 
 async def test_people_find_pages_with_their_own_words_on_a_phone(page: Page) -> None:
     await page.set_viewport_size({"width": 360, "height": 740})
-    await page.goto("how-to/roll")
+    await page.goto("how-to/upgrade")
     await page.get_by_role("button", name="Search").click()
     for question, answer in QUESTIONS.items():
         await page.get_by_role("textbox").fill(question)

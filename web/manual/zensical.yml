@@ -1,6 +1,6 @@
 # build.py adds the navigation, which it reads from docs/README.md.
 site_name: Safe Route
-use_directory_urls: false # Relative links then also work from a released address, such as how-to/roll.
+use_directory_urls: false # Relative links then also work from a released address, such as how-to/upgrade.
 extra_css: [pagefind/pagefind-ui.css, manual.css]
 extra_javascript: [pagefind/pagefind-ui.js, { path: search.js, type: module }]
 plugins:

@@ -50,7 +50,7 @@ def manual(site: Path = pages.SITE) -> Route:
     # Starlette runs a plain function in a thread, so reading and compressing block no other call.
     def answer(request: Request) -> Response:
         name = request.path_params["name"] or "README"
-        if page := pages.moved()["pages"].get(name.removesuffix(".md")):
+        if page := pages.moved()["pages"].get(re.sub(r"\.(md|html)$", "", name)):
             return RedirectResponse(f"../{page}", 301)
         try:
             built_at = (site / pages.STAMP).stat().st_mtime

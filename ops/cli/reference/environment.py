@@ -12,7 +12,8 @@ _HEAD = """\
 
 `saferoute reference` generates this page from `common/settings/__init__.py`.
 
-Processes read their settings when they start, so [restart them](../how-to/roll.md) after a change.
+Processes read their settings when they start, so
+[restart them](../how-to/upgrade.md#restart-processes-without-a-failed-call) after a change.
 A setting that is not in the environment is read from the file that `SAFEROUTE_ENV_FILE` names. By
 default that is `.local/saferoute.env`, which `make up` writes.
 """

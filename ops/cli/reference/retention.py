@@ -10,7 +10,8 @@ _PAGE = """\
 
 `saferoute reference` generates this page from `core.retentions`, the rules by which data is
 deleted. It shows a new installation. `saferoute retention show` prints the list for yours, and
-[Choose how long data is kept](../how-to/choose-retention.md) says how to change it.
+[Choose how long data is kept](../how-to/keep-partitions-healthy.md#choose-how-long-data-is-kept)
+says how to change it.
 [How tables grow](growth.md) covers all other data.
 
 {rules}

@@ -106,7 +106,7 @@ def disks(values: Settings) -> Verdicts:
             yield "ok", text
         else:
             level: Level = "problem" if share >= _DISK_PROBLEM else "warning"
-            yield level, f"{text}: make room (docs/how-to/disk-nearly-full.md)"
+            yield level, f"{text}: make room (docs/how-to/troubleshoot.md)"
 
 
 def _database_folders(root: Path, pattern: str) -> list[Path]:

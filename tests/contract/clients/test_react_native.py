@@ -1,4 +1,4 @@
-"""Run the recipe of docs/how-to/use-react-native.md with the packed client."""
+"""Run the recipe of docs/how-to/write-a-client.md with the packed client."""
 
 import json
 import shutil
@@ -22,7 +22,7 @@ def test_the_recipe_works_on_an_imitated_phone(cast: Cast, tmp_path: Path) -> No
         exports = dict.fromkeys((".", "./fetch"), "./index.mjs")
         (folder / "package.json").write_text(json.dumps({"exports": exports}))
         (folder / "index.mjs").write_text(source)
-    page = (REPOSITORY / "docs/how-to/use-react-native.md").read_text()
+    page = (REPOSITORY / "docs/how-to/write-a-client.md").read_text()
     recipe, url = page.partition("```js\n")[2].partition("```")[0], cast.town.api.url
     (tmp_path / "safe-route.js").write_text(recipe.replace("https://walks.example", url))
     shutil.copy(Path(__file__).with_name("native.test.mjs"), tmp_path)

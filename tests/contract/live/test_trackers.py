@@ -21,7 +21,7 @@ from tests.support.tracker_apps import APPS, Fix
 from tests.support.waiting import eventually
 from tests.support.walks import LAT, LON
 
-HOW_TO = Path(__file__).parents[3] / "docs/how-to/walk-with-the-phone-in-your-pocket.md"
+HOW_TO = Path(__file__).parents[3] / "docs/how-to/use-the-console.md"
 
 
 def fixes(count, minutes_ago=20, every_s=30):

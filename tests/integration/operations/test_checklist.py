@@ -133,7 +133,7 @@ def test_a_sequence_near_its_end_is_reported_until_it_is_widened_as_the_manual_s
     said = after(f"grant select on {name} to saferoute_owner; select setval('{name}', 2100000000)")
     assert f"PROBLEM sequences {name}: 97.8 % are used" in said
     assert "ok transaction ids" in said
-    manual = (REPOSITORY / "docs/how-to/renew-what-runs-out.md").read_text()
+    manual = (REPOSITORY / "docs/how-to/watch-the-alarm.md").read_text()
     assert "ok sequences" in after(re.findall(r"```sql(.*?)```", manual, re.S)[0])
 
 

@@ -20,7 +20,7 @@ begin
             from ops.connection_budget as b
         ),
         'manual', json_build_object(
-            'rate_limits', 'reference/limits', 'connections', 'how-to/share-the-connections'
+            'rate_limits', 'reference/limits', 'connections', 'how-to/scale-out'
         )
     );
 end

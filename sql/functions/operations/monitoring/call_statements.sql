@@ -19,7 +19,7 @@ begin
     ) using '%/*action=''%';
 exception when object_not_in_prerequisite_state then
     raise warning 'No calls are recorded, because pg_stat_statements is not set up.'
-    using hint = 'See docs/how-to/find-what-slows-the-database.md.';
+    using hint = 'See docs/how-to/tune-the-servers.md.';
 end
 $$;
 

@@ -120,7 +120,7 @@ begin
         coalesce(array_agg(p.sentence order by p.severity desc, p.sentence) filter (where p.sentence is not null), '{}'),
         k.manual
     from (values
-        (1, 'undelivered_alerts', 'Alerts that reach nobody', 'how-to/look-after-dead-letters'),
+        (1, 'undelivered_alerts', 'Alerts that reach nobody', 'how-to/look-after-alerts'),
         (2, 'workers', 'Workers', 'how-to/run-workers'),
         (3, 'replicas', 'Replicas', 'how-to/look-after-replicas'),
         (4, 'partitions', 'Partitions of the next days', 'how-to/keep-partitions-healthy'),
@@ -129,7 +129,7 @@ begin
         (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports'),
         (8, 'feeds', 'Feeds and maps', 'how-to/add-a-city'),
         (9, 'self_test', 'Self-test of the alarm', 'how-to/watch-the-alarm'),
-        (10, 'vacuum', 'Vacuum', 'how-to/find-what-slows-the-database')
+        (10, 'vacuum', 'Vacuum', 'how-to/tune-the-servers')
     ) as k (place, concern, title, manual)
     left join problems as p on p.concern = k.concern
     group by k.place, k.concern, k.title, k.manual

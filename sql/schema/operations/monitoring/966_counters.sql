@@ -1,4 +1,4 @@
--- The counters that can run out. See docs/how-to/renew-what-runs-out.md.
+-- The counters that can run out. See docs/how-to/watch-the-alarm.md.
 create or replace view ops.counters as
 with paced as (
     select

@@ -37,7 +37,7 @@ select is(
     pg_temp.worst(),
     array[
         'red', 'Messages about alerts have been waiting for more than a minute: 2, the first for 5 minutes.',
-        'how-to/look-after-dead-letters'
+        'how-to/look-after-alerts'
     ],
     'delayed alert messages are listed as the most urgent concern'
 );
@@ -45,7 +45,7 @@ update core.alert_deliveries set is_dead = true, state = 'failed', error = 'the 
 where channel = 'sms';
 select is(
     pg_temp.worst(),
-    array['red', 'Messages about alerts that go on were given up: 2.', 'how-to/look-after-dead-letters'],
+    array['red', 'Messages about alerts that go on were given up: 2.', 'how-to/look-after-alerts'],
     'undeliverable messages (dead letters) of open alerts are the most urgent concern, with a link to the manual'
 );
 select is(json_array_length(ops.work() -> 'dead_letters'), 2, 'dead letters are listed');
