@@ -21,16 +21,18 @@ class AreaTooSmallError(Exception):
 def links_around(
     network: Network, first: int, last: int, attempt: int, circles: Sequence[Circle]
 ) -> Numbers:
-    """Return the sorted links of a rectangle around two links, which grows with each attempt."""
+    """Return the sorted links within a distance of two links, which grows with each attempt."""
     x, y = network.x[[first, last]], network.y[[first, last]]
     distance = float(np.hypot(np.ptp(x), np.ptp(y)))
     depth = max([0, *(each.radius - np.abs(x + 1j * y - each.centre).min() for each in circles)])
     # Reaching the border from both ends must cost more than the walk, which needs a margin of over
     # half its length. A walk may also leave a circle on its far side, as in core.first_slack.
-    margin = (200 + 0.7 * distance + min(depth, 2 * distance)) * 1.6**attempt
+    margin = (200 + 0.7 * distance) * 1.6**attempt + min(depth, 2 * distance)
     strip = np.flatnonzero((network.x >= x.min() - margin) & (network.x <= x.max() + margin))
     north = network.y[strip]
-    found: Numbers = strip[(north >= y.min() - margin) & (north <= y.max() + margin)]
+    box = strip[(north >= y.min() - margin) & (north <= y.max() + margin)]
+    squares = (network.x[box] - x[:, None]) ** 2 + (network.y[box] - y[:, None]) ** 2
+    found: Numbers = box[squares.min(axis=0) <= margin**2]
     return found
 
 
@@ -42,11 +44,13 @@ class Area:
         self.links = links
         self._network = network
         ends = np.concatenate([network.source[links], network.target[links]])
-        self._nodes, ends, degree = np.unique(ends, return_inverse=True, return_counts=True)
+        self._nodes, degree = np.unique(ends, return_counts=True)
         self._outside = len(self._nodes)
         is_inner = degree == network.degree[self._nodes]
-        self._merged = np.where(is_inner, np.arange(self._outside), self._outside)
-        source, target = np.split(self._merged[ends], 2)
+        # Only the entries of the area's own nodes are ever read.
+        self._merged = np.empty(len(network.degree), np.int64)
+        self._merged[self._nodes] = np.where(is_inner, np.arange(self._outside), self._outside)
+        source, target = self._merged[ends].reshape(2, -1)
         forth, back = arcs(network.direction[links])
         tails = np.concatenate([source[forth], target[back]])
         self._heads = np.concatenate([target[forth], source[back]])
@@ -85,4 +89,4 @@ class Area:
         return Path(cost, numbers.tolist(), int(self._nodes[first]), int(self._nodes[last]))
 
     def _own(self, nodes: list[tuple[int, int]]) -> list[tuple[int, int]]:
-        return [(int(self._merged[self._nodes.searchsorted(node)]), cost) for node, cost in nodes]
+        return [(int(self._merged[node]), cost) for node, cost in nodes]

@@ -39,7 +39,7 @@ class PortableSearch:
         self._costs = costs.take(self._arcs).astype(np.float64)
         sample = costs[:: 1 + len(costs) // 1000]
         if len(sample := sample[sample < self._never]):
-            self._first_radius = _FIRST_RADIUS * float(np.median(sample))
+            self._first_radius = _FIRST_RADIUS * float(np.sort(sample)[len(sample) // 2])
 
     def search(
         self, starts: list[tuple[int, int]], ends: list[tuple[int, int]], radius: float = 0
@@ -63,14 +63,17 @@ class PortableSearch:
             radius = min(cost, self._never) if np.isfinite(cost) else 2 * radius
         if cost >= self._never:
             return None
-        arcs, node = [], last
+        places, node = [], last
         previous, rows, heads = before.data, self._rows.data, self._heads.data
         while (tail := previous[node]) != self._origin:
             # If several arcs join the two nodes, the search has taken the cheapest.
-            places = (each for each in range(rows[tail], rows[tail + 1]) if heads[each] == node)
-            arcs.append(self._arcs.item(min(places, key=self._costs.item)))
+            best = -1
+            for place in range(rows[tail], rows[tail + 1]):
+                if heads[place] == node and (best < 0 or self._costs[place] < self._costs[best]):
+                    best = place
+            places.append(best)
             node = tail
-        return int(cost), arcs[::-1], node, last
+        return int(cost), self._arcs[places[::-1]].tolist(), node, last
 
     def _with_origin(self, starts: list[tuple[int, int]]) -> csr_array:
         """Return the network's matrix with added arcs from the virtual origin node to `starts`.
