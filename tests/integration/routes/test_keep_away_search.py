@@ -107,6 +107,7 @@ def test_the_query_prices_arcs_like_segments(admin: psycopg.Connection, radius_m
         cross join unnest(array[0, 4, 90, 700]) as y
         cross join unnest(array[point(0, 0), point(9, 0), point(30, -40), point(400, 0)]) as step
         cross join lateral (select point(x, y) as source_at, point(x, y) + step as target_at) as a
+        cross join lateral (select source_at <-> target_at as length_m) as l
         left join core.segment_in_circle(source_at, target_at, '{circle}') as s on true
     """).fetchall()
     quick, exact = zip(*rows, strict=True)

@@ -5,9 +5,8 @@ as $$
 select format(
     $expression$
     case
-        when (source_at <-> %1$L::point) > %2$L::float8 + (source_at <-> target_at) then 0
-        when (source_at <-> %1$L::point)
-            between 100 + (source_at <-> target_at) and %2$L::float8 - (source_at <-> target_at)
+        when (source_at <-> %1$L::point) > %2$L::float8 + length_m then 0
+        when (source_at <-> %1$L::point) between 100 + length_m and %2$L::float8 - length_m
             then 20 * %2$L::float8
                 * atanh((source_at <-> target_at) / ((source_at <-> %1$L::point) + (target_at <-> %1$L::point)))
         else coalesce((select i.surcharge_m from core.segment_in_circle(source_at, target_at, %3$L) as i), 0)

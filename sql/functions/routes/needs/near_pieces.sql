@@ -11,6 +11,7 @@ declare
     v_utm_srid constant integer := (select c.utm_srid from core.cities as c where c.city_id = p_trip.city_id);
     v_stops constant geometry := core.stop_points(p_trip);
     v_nearer_m constant float8 := 10;
+    v_tolerance_m constant float8 := 0.5;
 begin
     return array(
         with circles as materialized (
@@ -45,7 +46,12 @@ begin
             select d.edge_id, d.begins, d.ends, st_startpoint(g.geom)::point as a, st_endpoint(g.geom)::point as b
             from drawn as d
             cross join lateral st_dumpsegments((
-                select st_linesubstring(core.line_in_metres(e.geom, v_utm_srid), d.begins, d.ends)
+                -- A stop's edge stays exact, because its pieces decide whether a walk touches a barred circle.
+                select case
+                    when d.edge_id = any(p_trip.edge_ids)
+                        then st_linesubstring(core.line_in_metres(e.geom, v_utm_srid), d.begins, d.ends)
+                    else st_simplify(core.line_in_metres(e.geom, v_utm_srid), v_tolerance_m, true)
+                end
                 from core.road_edges as e
                 where e.edge_id = d.edge_id
             )) as g

@@ -10,8 +10,10 @@ begin
         select l.edge_id
         from unnest(p_circles) as c (area)
         inner join core.road_links as l on l.bounds && core.box_around(c.area)
-        where l.city_id + 0 = any(p_city_ids) and case
-            when l.length_m < (l.source_at <-> l.target_at) + 1 then false
+        where l.city_id + 0 = any(p_city_ids) and l.length_m >= (l.source_at <-> l.target_at) + 1 and case
+            -- The edge is too short to reach the circle.
+            when (l.source_at <-> center(c.area)) + (l.target_at <-> center(c.area)) > 2 * radius(c.area) + l.length_m
+                then false
             when core.distance_to_box(center(c.area), l.bounds) > radius(c.area) then false
             when l.source_at ~= l.target_at then true
             -- A line of this length cannot stray further than this from the straight line between its ends.

@@ -18,11 +18,12 @@ with surcharges as (
 select format(
     $query$
     select arc, source, target, direction, source_at, target_at, cost + %L::float8 * coalesce(
-        (%L::jsonb -> arc::text)::float8, round((%s) * length_m / nullif(source_at <-> target_at, 0)), 0) as cost
+        case when arc = any(%L::bigint[]) then (%L::jsonb -> arc::text)::float8 end,
+        round((%s) * length_m / nullif(source_at <-> target_at, 0)), 0) as cost
     from (%s) as a
     where arc <> all(%L::bigint[])
     $query$,
-    1 + p_aversion, jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m)),
+    1 + p_aversion, array_agg(s.arc), jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m)),
     (select coalesce(string_agg(core.arc_surcharge(c.area), ' + '), '0') from unnest(p_circles) as c (area)), p_arcs,
     coalesce(array_agg(s.arc) filter (where s.surcharge_m is null), '{}')
 )

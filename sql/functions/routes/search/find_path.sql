@@ -54,9 +54,11 @@ begin
     while v_ends.are_joined loop
         v_allowed := v_arcs;
         if v_is_restricted then
+            v_allowed := core.without_other_estates(v_arcs, v_unrestricted || array[p_from_edge, p_to_edge]);
+        end if;
+        if p_avoided <> '{}' then
             v_allowed := format(
-                'select * from (%s) as v where arc not in (select unnest(%L::bigint[]))',
-                core.without_other_estates(v_arcs, v_unrestricted || array[p_from_edge, p_to_edge]), p_avoided);
+                'select * from (%s) as v where arc not in (select unnest(%L::bigint[]))', v_allowed, p_avoided);
         end if;
         if cardinality(p_near_pieces) > 0 then
             v_allowed := core.with_surcharges(

@@ -157,6 +157,9 @@ comment on column core.road_links.is_threshold is 'As in core.road_edges.';
 comment on column core.road_links.lamp_hours is 'As in core.road_edges.';
 comment on column core.road_links.unlit_penalty is 'The amount that is added to night_penalty while the link''s lamps are off.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
+-- core.winding_edges reads only the few links that are not straight.
+create index if not exists road_links_winding on core.road_links using gist (bounds)
+where length_m >= (source_at <-> target_at) + 1;
 create index if not exists road_links_city on core.road_links (city_id);
 grant select on core.road_links to saferoute_api;
 
