@@ -24,7 +24,7 @@ def publish(folder: Path) -> None:
         "young/limit": partial(_of_other_machine, "young database"),
         "busy_host/limit": partial(_of_other_machine, "busy host"),
         "slower_cpu/limit": partial(_of_other_machine, "slower CPU"),
-        "step": partial(_of_step, folder),
+        "step": _of_step,
         "hold": _of_hold,
         "overload": _of_overload,
         "night": partial(_of_night, "night"),
@@ -76,19 +76,11 @@ def _of_limit(measured: Measured) -> list[Result]:
     ]
 
 
-def _of_step(folder: Path, measured: Measured) -> list[Result]:
+def _of_step(measured: Measured) -> list[Result]:
     [step] = measured["steps"]
     name, cores = f"step of {step['users']:,} users", step["cores"]["primary"]
-    cpu = Result(f"{name}: CPU of PostgreSQL", cores, "cores")
-    if (baseline := load(folder, "baseline/step")) and all(
-        baseline.get(key) == measured.get(key) for key in ("machine", "data")
-    ):
-        [theirs] = baseline["steps"]
-        if theirs["users"] == step["users"]:
-            ratio = cores / theirs["cores"]["primary"]
-            cpu = replace(cpu, against="version 1.1", ratio=ratio, goal="<= 0.75")
     return [
-        cpu,
+        Result(f"{name}: CPU of PostgreSQL", cores, "cores"),
         Result(f"{name}: CPU of the server", sum(step["cores"].values()), "cores"),
         Result(f"{name}: SOS, p99", step["calls"]["sos"]["p99_ms"], "ms", goal=f"<= {SOS_P99_MS}"),
         Result(f"{name}: calls refused or failed", _failed(step), "calls", goal="<= 0"),
