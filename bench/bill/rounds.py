@@ -1,7 +1,8 @@
 """Measure the checkout that this file is in, one turn for each line of input.
 
-Each turn prints a line of JSON: the bill at the end of a round, and otherwise null. `run.py` copies
-this folder into the other commit, so these modules may import only what both commits have.
+Each turn prints a line of JSON: the bill at the end of a round, and otherwise null. `--against`
+copies this folder into the other commit, so these modules may import only what both commits have.
+With the argument `plain`, each step is followed by its plain writes.
 """
 
 import asyncio
@@ -16,6 +17,7 @@ from unittest.mock import patch
 
 from bench.bill.alerts import FIRST, WARM, Alerts, lane_and_worker
 from bench.bill.meter import Bill, Meter
+from bench.bill.plain import ComparingMeter, PlainWrites
 from bench.bill.walks import BATCH, WALK_S, Walks, api_on
 from bench.harness.postgres import BenchServer, bench_server
 from bench.primary import data
@@ -24,11 +26,12 @@ from tests.ha.people import settle
 _ALERTS, _WALKS = 24, 96
 _QUIET_S = 10
 """The time between the start of the processes and the first SOS."""
-_DATABASE = "round"
+_DATABASE, _PLAIN_DATABASE = "round", "plain"
 _OPTIONS = {
     "fsync": "off",
     "autovacuum": "off",  # An ANALYZE would discard plans at a random moment.
     "pg_stat_statements.track": "all",
+    "wal_level": "logical",
 }
 _RATES = {
     "users": 4000,
@@ -62,25 +65,27 @@ def _fill(server: BenchServer) -> tuple[data.Town, list[str]]:
     return town, people.walkers
 
 
-def _restart_with_a_copy(server: BenchServer) -> None:
+def _restart_with_copies(server: BenchServer) -> None:
     with server.connect(dbname="postgres") as db:
-        db.execute(f"drop database if exists {_DATABASE} with (force)")
-        db.execute(f"create database {_DATABASE} template saferoute strategy file_copy")
+        for name in (_DATABASE, _PLAIN_DATABASE):
+            db.execute(f"drop database if exists {name} with (force)")
+            db.execute(f"create database {name} template saferoute strategy file_copy")
     server.server.stop()
     server.server.start()
 
 
-async def _turns(server: BenchServer) -> AsyncGenerator[Bill | None]:
+async def _turns(server: BenchServer, with_plain: bool) -> AsyncGenerator[Bill | None]:
     filled = _fill(server)
     while True:
         town, walkers = copy.deepcopy(filled)
-        _restart_with_a_copy(server)
-        with server.connect(dbname=_DATABASE) as db:
+        _restart_with_copies(server)
+        with server.connect(dbname=_DATABASE) as db, server.connect(dbname=_PLAIN_DATABASE) as twin:
             db.execute(_AS_PLATFORM)
-            meter, warm_up = Meter(db), Meter(db)
+            plain = PlainWrites(db, twin) if with_plain else None
+            meter, warm_up = (ComparingMeter(db, plain) if plain else Meter(db) for _ in range(2))
             with lane_and_worker(server, db) as lane:
                 due = time.monotonic() + _QUIET_S
-                yield None  # The other commit starts meanwhile.
+                yield None  # With --against, the other commit starts meanwhile.
                 await asyncio.sleep(due - time.monotonic())
                 alerts = Alerts(db, lane, walkers, town.middle)
                 # Each of a worker's four backends needs six calls before it keeps its plans.
@@ -97,7 +102,7 @@ async def _turns(server: BenchServer) -> AsyncGenerator[Bill | None]:
 
 
 async def _serve(server: BenchServer) -> None:
-    async with aclosing(_turns(server)) as turns:
+    async with aclosing(_turns(server, "plain" in sys.argv)) as turns:
         while await asyncio.to_thread(sys.stdin.readline):
             print(json.dumps(await anext(turns)), flush=True)
 
