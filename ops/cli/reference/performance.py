@@ -18,7 +18,7 @@ Entry = Mapping[str, Any]
 BENCH = REPOSITORY / "bench"
 MISSING = "not measured yet"
 _UNIT_NAMES = {"us": "µs", "1/s": "a second"}
-_PLACEHOLDER = re.compile(r"\{([^{}|]+?)(?: \| (number|ratio|load))?\}")
+_PLACEHOLDER = re.compile(r"\{([^{}|]+?)(?: \| (number|ratio|saving|load))?\}")
 _PAGE = """\
 # Performance
 
@@ -52,7 +52,6 @@ _BASELINES = {
     "Valhalla*": "Valhalla",
     "the API's*": "the API's",
     "the median on a quiet server": "a quiet server",
-    "commit 42625d8*": "version 1.1.0",
     "one": "one host",
     "without words*": "a message without the street",
     "first import*": "the first import",
@@ -102,6 +101,8 @@ class _Results:
                 return f"({MISSING})"
             if placeholder[2] == "load":
                 return str(entry["measure"]).partition(", at ")[2] or f"({MISSING})"
+            if placeholder[2] == "saving":
+                return f"{100 * (1 - entry['ratio']):.0f} %"
             if placeholder[2] == "ratio":
                 return f"{_short(entry['ratio'])} ×"
             return _short(entry["value"]) if placeholder[2] == "number" else _figure(entry)
@@ -126,14 +127,10 @@ def page(bench: Path = BENCH) -> str:
 
 
 def with_figures(readme: str, bench: Path = BENCH) -> str:
-    """Return the README with the five answers as the table under its heading "Figures"."""
+    """Return the README with the five summaries as the list under its heading "Figures"."""
     results = _Results(bench)
-    rows = [
-        [results.fill(question[key]) for key in ("title", "answer", "but")]
-        for question in _contents()["questions"]
-    ]
-    figures = table(("question", "answer", "but"), rows)
-    return re.sub(r"(?<=## Figures\n\n)(?:\|.*\n)*", lambda _: figures, readme)
+    figures = "".join(f"- {results.fill(each['summary'])}\n" for each in _contents()["questions"])
+    return re.sub(r"(?<=## Figures\n\n)(?:- .*\n)*", lambda _: figures, readme)
 
 
 def _contents() -> dict[str, Any]:

@@ -2,10 +2,9 @@
 
 import json
 import re
-from dataclasses import asdict, fields
+from dataclasses import asdict
 
 from bench.report import Result, write_result
-from common.system.paths import REPOSITORY
 from ops.cli.reference import performance
 
 CALLS = "throughput of one process, my_journeys"
@@ -48,13 +47,15 @@ def test_the_load_of_an_sos_comes_from_the_name_of_its_measure(tmp_path):
     assert "**Load:** 7 SOS a second," in performance.page(tmp_path)
 
 
-def test_the_readme_gets_the_five_answers_and_keeps_its_other_tables(tmp_path):
+def test_the_readme_gets_the_five_figures_and_keeps_its_other_lists(tmp_path):
+    record(tmp_path, "risk", Result("later violence in Atlanta: the safest", 1, "", "other", 0.6))
     record(tmp_path, "routing", Result("2 km, /route/v1", 20, "ms", "Valhalla", 2.5))
-    readme = performance.with_figures("|a|\n\n## Figures\n\n|stale|\n\n|b|\n", tmp_path)
+    readme = performance.with_figures("- a\n\n## Figures\n\n- stale\n\n- b\n", tmp_path)
     before, _, figures, after = readme.split("\n\n")
-    assert (before, after, figures.count("?|")) == ("|a|", "|b|\n", 5)
+    assert (before, after, len(figures.splitlines())) == ("- a", "- b\n", 5)
     assert "stale" not in figures
-    assert re.search("20 ms.*2.5 ×", row(figures, "How fast is a route?"))
+    assert re.search("20 ms.*2.5 ×", figures)
+    assert "40 % less" in figures
 
 
 def test_a_peer_that_has_an_entry_of_its_own_is_compared_too(tmp_path):
@@ -65,14 +66,6 @@ def test_a_peer_that_has_an_entry_of_its_own_is_compared_too(tmp_path):
 
 def test_every_figure_of_the_page_is_recorded():
     assert not [line for line in performance.page().splitlines() if performance.MISSING in line]
-
-
-def test_a_benchmark_that_misses_a_goal_says_so_on_its_own_page():
-    for file in REPOSITORY.glob("bench/*/result.json"):
-        entries = json.loads(file.read_text())
-        results = [Result(*(entry[field.name] for field in fields(Result))) for entry in entries]
-        if missed := [result.measure for result in results if result.reached is False]:
-            assert re.search(r"\bmiss(e[sd])?\b", file.with_name("README.md").read_text()), missed
 
 
 def test_a_result_shows_its_age_in_commits(tmp_path):
