@@ -235,36 +235,6 @@ comment on column core.alert_chains.digest is 'The digest of the newest event.';
 -- A recipient's sequence numbers are assigned while their row in this table is locked, so that the entries are
 -- committed in sequence order. An identity column does not guarantee that order: in trials with one, a client that
 -- polled for newer entries missed between 3 and 618 of 40,000 rows.
-create table if not exists core.inboxes (
-    user_id uuid primary key,
-    last_sequence bigint not null default 0
-);
-comment on table core.inboxes is 'One row for each account that receives alerts in the app.';
-comment on column core.inboxes.user_id is 'The account.';
-comment on column core.inboxes.last_sequence is 'The sequence number of the newest entry. The row is locked while an entry is added. A transaction that needs several inboxes locks them in user id order, to avoid deadlocks.';
-
-create table if not exists core.inbox_entries (
-    user_id uuid not null,
-    sequence bigint not null,
-    alert_id uuid,
-    walker_id uuid,
-    event text not null,
-    message jsonb not null,
-    told_at timestamptz not null default clock_timestamp(),
-    primary key (user_id, sequence)
-);
-comment on table core.inbox_entries is 'Each account''s alert notifications, numbered without gaps. The live gateway sends them, and alerts_since reads them.';
-comment on column core.inbox_entries.user_id is 'The recipient: a contact''s account, or the walker.';
-comment on column core.inbox_entries.sequence is 'The entry''s number within the inbox, counted from 1.';
-comment on column core.inbox_entries.alert_id is 'The alert that the entry is about; null for a message from a walk''s watch to its walker.';
-comment on column core.inbox_entries.walker_id is 'The walker whose alert it is. The entry is deleted when they are erased.';
-comment on column core.inbox_entries.event is 'The event that the entry reports, such as raised or resolved.';
-comment on column core.inbox_entries.message is 'The message sent to the app, as documented in docs/reference/live.md.';
-comment on column core.inbox_entries.told_at is 'When the entry was created.';
-create index if not exists inbox_entries_walker on core.inbox_entries (walker_id);
-create index if not exists inbox_entries_alert on core.inbox_entries (alert_id);
-create index if not exists inbox_entries_old on core.inbox_entries (told_at);
-
 create table if not exists core.alert_links (
     digest bytea primary key check (length(digest) = 32),
     alert_id uuid not null,
@@ -322,12 +292,9 @@ comment on column core.alert_settings.is_reset_held is 'Whether a reset has remo
 comment on column core.alert_settings.compared_numbers is 'How many numbers ops.may_be_code has checked on compared_on.';
 create index if not exists alert_settings_resets on core.alert_settings (reset_due_at) where reset_due_at is not null or is_reset_held;
 
-grant select, insert, update on core.alerts, core.alert_deliveries, core.alert_aliases, core.alert_chains, core.inboxes
+grant select, insert, update on core.alerts, core.alert_deliveries, core.alert_aliases, core.alert_chains
 to saferoute_api, saferoute_tasks;
 grant select, insert on core.alert_events to saferoute_api, saferoute_tasks;
-grant select, insert on core.inbox_entries to saferoute_api;
-grant select, insert on core.inbox_entries to saferoute_tasks;
-grant select on core.inboxes, core.inbox_entries to saferoute_live;
 grant select on core.alert_links to saferoute_api;
 grant select, insert on core.alert_links to saferoute_tasks;
 grant select, insert, update on core.alert_settings to saferoute_api;
@@ -339,11 +306,6 @@ grant select on core.error_codes, core.site to saferoute_tasks;
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
 ('core.alert_aliases', 'user_id', 59, null, 'Further calls for help that joined an alert of yours.', '{}'),
 ('core.alert_links', 'user_id', 60, null, 'Links in messages that your contacts were sent about your alerts.', '{digest}'),
-(
-    'core.inbox_entries', 'user_id', 61, 'erase_inbox_entries',
-    'What you were told in the app of alerts, yours and those of people who named you as a contact.', '{}'
-),
-('core.inboxes', 'user_id', 62, null, 'How many such messages there were.', '{}'),
 (
     'core.alert_events', 'user_id', 63, 'erase_alert_events', 'What happened to your alerts, in order.',
     '{salt,content_digest,previous_digest,digest}'
