@@ -21,6 +21,7 @@ SITE = FILES / "build" / "manual"
 STAMP = "sources.sha256"
 """The site's file with the `digest` of the pages from which it was built."""
 FRONT_PAGE = "docs/README.md"
+CONTENTS = "docs/contents.md"
 _SOURCES = (
     *("docs/**/*.md", "docs/images/**/*.*", "docs/reference/*.json"),
     *("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"),

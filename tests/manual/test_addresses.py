@@ -107,6 +107,7 @@ def test_a_broken_link_fails_the_build(tmp_path: Path) -> None:
     (tmp_path / "pyproject.toml").touch()
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/moved.toml").write_text("[anchors]")
+    (tmp_path / "docs/contents.md").write_text("# All pages")
     (tmp_path / "docs/README.md").write_text(
         '# Top\n[fine](#top) [a](gone.md) [b](#gone) <img src="gone.png"> [c](../..)'
     )

@@ -17,6 +17,8 @@ QUESTIONS = {
     "sms not arriving": "how-to/look-after-alerts",
     "false alarm": "how-to/look-after-alerts",
     "site is down": "how-to/troubleshoot",
+    "iphone": "how-to/use-the-console",
+    "how much does it cost": "how-to/plan-capacity",
     "logout": "reference/auth",
     "change a default": "how-to/change-a-rule",
     "GDPR": "how-to/erase-or-export-a-person",

@@ -1,4 +1,4 @@
-"""Derive the site's navigation from the front page, so that the pages are listed only once."""
+"""Derive the site's navigation from the table of contents, so that pages are listed only once."""
 
 import posixpath
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ from common import manual
 
 
 class Entry(NamedTuple):
-    """A link of the front page, below a reader's heading, and in a topic's row if it has one."""
+    """A link of the contents, below a reader's heading, and in a topic's row if it has one."""
 
     reader: str
     topic: str
@@ -20,9 +20,9 @@ class Entry(NamedTuple):
 
 
 def entries() -> Iterator[Entry]:
-    """Yield the front page's links to pages, in their order."""
+    """Yield the links of the table of contents, in their order."""
     reader = topic = ""
-    for node in SyntaxTreeNode(manual.parse(manual.FRONT_PAGE)).walk():
+    for node in SyntaxTreeNode(manual.parse(manual.CONTENTS)).walk():
         if node.type == "heading":
             reader, topic = _words(node) if node.tag == "h2" else "Start", ""
         elif node.type == "tr":
@@ -35,7 +35,8 @@ def entries() -> Iterator[Entry]:
 
 def navigation() -> list[Any]:
     """Return Zensical's `nav`: a tab for each reader, with a section for each topic."""
-    tabs: list[Any] = [{"Start": [staged_name(manual.address(manual.FRONT_PAGE))]}]
+    first = [staged_name(manual.address(page)) for page in (manual.FRONT_PAGE, manual.CONTENTS)]
+    tabs: list[Any] = [{"Start": first}]
     listed = set()
     for entry in entries():
         if entry.anchor or entry.page in listed:

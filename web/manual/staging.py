@@ -14,7 +14,7 @@ from common import manual
 from common.system.paths import FILES
 from web.manual.navigation import entries, staged_name
 
-_UNSEARCHED = (manual.FRONT_PAGE, "CHANGELOG.md", "bench/")
+_UNSEARCHED = (manual.FRONT_PAGE, manual.CONTENTS, "CHANGELOG.md", "bench/")
 """These pages mention every subject, and would hide the page that explains it."""
 _LONG_CELL = 30
 """A table's cell with more characters than this gets a minimum width."""

@@ -1,4 +1,4 @@
-# build.py adds the navigation, which it reads from docs/README.md.
+# build.py adds the navigation, which it reads from docs/contents.md.
 site_name: Safe Route
 use_directory_urls: false # Relative links then also work from a released address, such as how-to/upgrade.
 extra_css: [pagefind/pagefind-ui.css, manual.css]

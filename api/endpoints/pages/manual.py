@@ -124,5 +124,5 @@ def _document(title: str, main: str, front: str) -> str:
         '<!doctype html><html lang="en"><meta charset="utf-8">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'
         f"<title>{escape(title)}</title><style>{_STYLE}</style>"
-        f'<nav><a href="{front}">All pages</a></nav><main>{main}</main>'
+        f'<nav><a href="{front}">Manual</a></nav><main>{main}</main>'
     )
