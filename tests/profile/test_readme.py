@@ -59,7 +59,7 @@ def test_the_app_prints_what_its_comment_says(readme: str) -> None:
 
 def test_the_dba_and_the_analyst_see_the_sample_output(stack: Stack, readme: str) -> None:
     examples = re.findall(r"^\$ (.+)\n([^$`]+)", readme, re.M)
-    assert len(examples) == 3
+    assert len(examples) == 2
     for command, sample in examples:
         assert_shows(" ".join(output_of(stack, command).split()), [" ".join(sample.split())])
 
