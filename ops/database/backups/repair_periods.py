@@ -1,4 +1,8 @@
-"""Mend positions or crimes from a copy, period by period and in short transactions."""
+"""Mend positions or crimes from a copy, period by period and in short transactions.
+
+Periods that are archived, detached or past their retention are left out. The rows of a dropped leaf
+partition go into the default leaf of their period.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
