@@ -2,6 +2,8 @@
 
 osmium's own id sets are bitmaps over the whole range of ids, which take 1.6 GB for the nodes of any
 town. Sorted arrays take 8 bytes for each object that is kept.
+
+Cutting takes about two minutes for each 100 MB of the larger map.
 """
 
 from array import array

@@ -1,4 +1,8 @@
-"""Divide a portal's table into months, so that a refresh can download only some of them."""
+"""Divide a portal's table into months, so that a refresh can download only some of them.
+
+A refresh downloads this month, the last one, and each month whose number of rows has changed. Once
+a week it downloads all rows.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass

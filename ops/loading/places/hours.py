@@ -1,4 +1,8 @@
-"""Turn an `opening_hours` tag into the weekly schedules that core.places stores."""
+"""Turn an `opening_hours` tag into the weekly schedules that core.places stores.
+
+With `Sa 16:00-04:00; Su 14:00-22:00`, the status after Saturday's midnight is unknown, because by
+OSM's specification the later rule replaces all of Sunday.
+"""
 
 import re
 from collections.abc import Iterable

@@ -1,4 +1,8 @@
-"""Decide which areas pass their opening hours, their access or their fee on to the ways in them."""
+"""Decide which areas pass their opening hours, their access or their fee on to the ways in them.
+
+The grounds of hospitals, police and fire stations stay open. Grounds do not pass their access on to
+through roads, bridges or tunnels.
+"""
 
 from collections.abc import Sequence
 from typing import Any, NamedTuple

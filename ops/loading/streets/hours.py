@@ -2,6 +2,8 @@
 
 Source: the OSM wiki, "Conditional restrictions" and "Key:opening_hours". A conditional value, as in
 `access:conditional=no @ (20:00-06:00)`, overrides the plain tag during its hours.
+
+Unlike for places, a rule without times is open: a gate with `Su off` is open on the other days.
 """
 
 import re

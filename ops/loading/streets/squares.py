@@ -1,4 +1,7 @@
-"""Geometry of areas: paths across squares, and points inside parks."""
+"""Geometry of areas: paths across squares, and points inside parks.
+
+Walks cross a square on fixed lines around its obstacles, which are not always the shortest.
+"""
 
 from collections.abc import Sequence
 from typing import Any

@@ -1,4 +1,9 @@
-"""Decide from OSM tags what stops a wheelchair or a pram, and what carries a walker."""
+"""Decide from OSM tags what stops a wheelchair or a pram, and what carries a walker.
+
+A way without a barrier is known to be step-free if it has `wheelchair=yes`, or is paved or smooth.
+A paved crossing also needs low kerbs on both sides. A width under 90 cm, or a doubtful barrier such
+as a chain, makes the whole way unknown.
+"""
 
 import math
 
