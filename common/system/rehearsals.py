@@ -2,6 +2,9 @@
 
 A new PostgreSQL backend must first load, compile and plan all that an SOS runs, which makes the
 call ten times slower. Calls for help are too rare to keep a backend warm by themselves.
+
+Through PgBouncer, the lane warms only the backend that the next call would get. If the priority
+pool has just that one, an SOS can wait for a rehearsal to end.
 """
 
 import logging

@@ -1,4 +1,7 @@
-"""Erase a person: rewrite the archives, delete rows in small batches, and verify the result."""
+"""Erase a person: rewrite the archives, delete rows in small batches, and verify the result.
+
+Journeys are hidden first and deleted last, because they lead to the positions.
+"""
 
 from functools import partial
 from itertools import product

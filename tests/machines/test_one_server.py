@@ -341,5 +341,6 @@ def test_the_everyday_commands_work_as_the_manual_writes_them(server: Machine) -
     assert "has no standby" in server.run("saferoute psql standby 2>&1 || test $? = 2")
     assert '"message"' in server.run("timeout 15 saferoute stack logs api-1 -f || test $? = 124")
     page = (REPOSITORY / "docs/how-to/troubleshoot.md").read_text()
-    first_block = re.findall(r"^\$ (.*)", page.partition("## What to free")[0], re.M)
+    section = page.partition("## What has grown")[2].partition("## What to free")[0]
+    first_block = re.findall(r"^\$ (.*)", section, re.M)
     assert "pg_wal" in server.run("\n".join(first_block))

@@ -113,6 +113,7 @@ def _run_each(*steps: Callable[[], object]) -> None:
 
 
 def _requeue_lost_tasks() -> None:
+    # The search pauses while this many tasks wait, so a message whose worker died may be sent last.
     database.call("nudge", _AT_ONCE)
 
 

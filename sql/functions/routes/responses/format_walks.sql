@@ -36,7 +36,7 @@ begin
             select max((f.walk).length_m) into v_longest_m from core.fitting_walks(p_found, p_aversions, p_max_detour) as f;
         end if;
         -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
-        -- walk turns out to end after sunset.
+        -- walk turns out to end after sunset. For a detour of 30 km, that takes seconds and can fail with 503.
         v_trip.is_dark := core.is_dark(
             st_startpoint(v_routes[1].line), v_trip.depart_at, core.usual_metres(v_longest_m, p_trip.speed_mps));
         if v_trip.is_dark then
