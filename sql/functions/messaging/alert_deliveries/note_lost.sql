@@ -43,6 +43,7 @@ begin
     elsif not p_is_blocked then
         perform tasks.note_dead_address(p_delivery.delivery_id);
     end if;
+    -- After a final error, the end of an alert is still owed: for an hour by SMS, and twice more on other channels.
     if v_alert.ended_at is not null and (p_delivery.kind <> v_alert.state or v_waited > '1 day') then
         v_wait := null;
     end if;

@@ -43,6 +43,7 @@ declare
     v_start timestamptz;
     v_name text;
 begin
+    -- If the clock of a phone is set back, its positions are ignored until they are newer than the last one read.
     if p_journey_ids is null then
         return;
     end if;
