@@ -21,7 +21,7 @@ from tests.support.tracker_apps import APPS, Fix
 from tests.support.waiting import eventually
 from tests.support.walks import LAT, LON
 
-HOW_TO = Path(__file__).parents[3] / "docs/how-to/use-the-console.md"
+MANUAL = Path(__file__).parents[3] / "docs/reference/trackers.md"
 
 
 def fixes(count, minutes_ago=20, every_s=30):
@@ -316,8 +316,8 @@ def test_the_set_up_links_lead_to_working_settings(walker, client):
     assert walker.stored() == walk
 
 
-def test_the_example_requests_in_the_how_to_guide_work(town, walker):
-    script = "\n".join(re.findall(r"```sh\n(.*?)```", HOW_TO.read_text(), re.S))
+def test_the_example_requests_in_the_manual_work(town, walker):
+    script = "\n".join(re.findall(r"```sh\n(.*?)```", MANUAL.read_text(), re.S))
     done = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", script],
         env={"PATH": "/usr/bin:/bin", "API": town.api.url, "TOKEN": token(walker.person)},
