@@ -1,6 +1,7 @@
 """`python -m bench.sessions [PEOPLE [DEVICES]]`: fill the default Redis of 8 GB with sessions.
 
-The API's own code begins and refreshes each session, so the records are real.
+The API's own code begins and refreshes each session, so the records are real. A person with two
+devices takes 949 bytes.
 """
 
 import asyncio
