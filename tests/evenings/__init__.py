@@ -15,4 +15,7 @@ the gaps in docs/explanations/evenings.md, the simulator does not play these:
 A tracker that was left at the start can outrank the position of an SOS that comes late, or from a
 slow clock. Without a walk, so can one at any nearby place that she has not saved, because she could
 have run or been driven there. The judge reports this only for a punctual SOS (seed 1097004020).
+
+The platform has no setting for the time, so server.sql replaces `now()` and `clock_timestamp()` in
+a throw-away database. If nothing was lost or delayed, the judge also checks the manual's times.
 """

@@ -2,6 +2,9 @@
 
 A client makes a single attempt and never retries. Retries are scheduled in the database, in the row
 of the delivery (a message about an alert) or of the ordinary message.
+
+A retried e-mail keeps its `Message-ID`, a webhook keeps its `Idempotency-Key`, and a push message
+replaces the earlier one. Calls, messengers and SMS gateways have no such guard against duplicates.
 """
 
 import threading

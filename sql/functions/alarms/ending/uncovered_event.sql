@@ -13,6 +13,7 @@ declare
     v_session_news constant integer := p_alert.session_news ->> coalesce(core.current_session_id(), '');
     v_newer constant text [] := core.news_since(p_alert.alert_id, p_said_at, true);
 begin
+    -- Without p_news, she is taken to know the last response of raise_sos, cancel_sos or resolve_alert to her session.
     if p_alert.is_duress then
         -- She cannot know what a hidden alert has counted since, so only the calls that she was shown count.
         return case

@@ -5,6 +5,7 @@ returns table (
 )
 language sql stable parallel safe security invoker
 as $$
+-- After a final failure the pauses are 1, 2, 4 minutes and so on, and at most 32 minutes for an SMS.
 with channels as (
     select
         w.*, h.*, p.*,

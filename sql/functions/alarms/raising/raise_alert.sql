@@ -67,6 +67,8 @@ begin
         on conflict do nothing;
         perform core.apply_alert_event(v_hidden, 'called', 'walker', core.call_content(v_call, v_left_out));
     end loop;
+    -- A further SOS does not extend a countdown. Beside a hidden alert it starts a new one, and the contacts of the
+    -- hidden alert are warned again, with the new position and message.
     -- Every cause joins the alert that the walker sees as open, unless its newest call is so old that this is another incident.
     select a.* into v_joined
     from core.shown_open_alerts as o

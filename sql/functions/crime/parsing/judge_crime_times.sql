@@ -9,6 +9,7 @@ declare
     v_unit text := 'day';
     v_note text;
 begin
+    -- An hour is useless without its day, because hourly risk depends on the weekday.
     update core.crime_files as f set notes = f.notes || format(
         'The hours in %s are not used for crimes that have only a month: they count for all hours', v_column
     )
@@ -78,6 +79,8 @@ begin
             '%s has at most three different hours on %s of %s rows: they are read as dates, and their hour is not known',
             v_column, v_found.in_few_hours, v_found.crimes
         );
+    -- Hours look shifted if over a tenth of the crimes lie between 3:00 and 7:00, and 1.5 times as many as in the
+    -- quietest four hours.
     -- The margin of 30 keeps chance in a small file from raising a doubt.
     elsif not p_is_zone_given and v_found.at_dawn > greatest(0.1 * v_found.judged, 30 + 1.5 * v_found.in_quietest) then
         v_note := format(

@@ -50,6 +50,7 @@ masked as (
 towering as (
     select
         m.lon, m.lat, m.point_crimes as crimes,
+        -- A placeholder has at least 50 crimes, 2 % of the file, and ten times as many as the tenth busiest point.
         m.point_crimes >= greatest(50, t.file_crimes / 50, 10 * t.tenth)
             and count(*) >= 3
             and sum(m.crimes * m.is_street_violence::integer) / m.point_crimes < 0.25 + (select v.share from violence as v)
@@ -60,6 +61,7 @@ towering as (
             (select max(k.file_crimes) from kinds as k) as file_crimes,
             coalesce((select b.crimes from busy as b order by b.crimes desc offset 9 limit 1), 5) as tenth
     ) as t
+    -- A point that reaches only these lower thresholds is reported as a possible hot spot.
     where m.point_crimes >= greatest(30, t.file_crimes / 100, 5 * t.tenth)
     group by m.lon, m.lat, m.point_crimes, t.file_crimes, t.tenth
 ),

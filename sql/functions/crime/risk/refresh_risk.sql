@@ -12,6 +12,8 @@ declare
     v_inexact integer[] := '{}';
     v_city record;
 begin
+    -- A city is rebuilt if its map, a category's weight or the archived months have changed, or its test is out of date
+    -- (core.is_risk_test_current). Small changes wait (core.risk_tolerance), but reports by people never do.
     -- The lock lasts until commit, so the next refresh sees everything that this one wrote.
     perform pg_advisory_xact_lock(hashtext('core.refresh_risk'));
     perform core.publish_incidents();

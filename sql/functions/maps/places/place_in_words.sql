@@ -5,6 +5,7 @@ set search_path = core, public, pg_temp
 set lock_timeout = '2ms'
 as $$
 begin
+    -- A position that is less accurate than 50 m gets the precision street, and beyond 200 m area.
     if p_city.city_id is null or p_position is null then
         return null;
     end if;

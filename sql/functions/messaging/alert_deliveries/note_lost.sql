@@ -36,6 +36,7 @@ begin
         -- Each of these attempts is paid for, so they become rare. A backlog or a late report does not count.
         select greatest(
             make_interval(secs => p_retry_after_s),
+            -- Wait for a quarter of the time for which we have been trying.
             least(coalesce(max(e.at) - min(e.at), '0') / 4, '30 minutes')
         ) into v_wait
         from core.alert_events as e

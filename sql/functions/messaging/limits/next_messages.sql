@@ -11,6 +11,8 @@ declare
     -- This is more than core.assign_slots can give out at once.
     v_most constant integer := 20 + least(ceil(3 * p_sender.per_second), p_sender.calls_at_once, 1000);
 begin
+    -- The order is: the first word about a walker; warnings; the first word to her other contacts, further bad news and
+    -- a renewed escalation; the end of an alert; repeats, reminders and the news of a helper; everything else.
     return query
     with heads as (
         select b.*

@@ -59,6 +59,7 @@ begin
             when n.kind = 'arrival'
                 and n.asked_at < max(n.asked_at) filter (where n.is_waiting and n.sender = 'walker') over () then false
             when n.is_waiting or coalesce(n.asked_at + n.lasts > p_at, true) then true
+            -- A reply may be about an all-clear, an arrival or an answered warning for 30 minutes.
             -- The last message on a phone is still answered hours later, unless an alarm or warning is waiting.
             else n.asked_at >= greatest(
                 p_at - case when bool_or(n.is_waiting) over () then interval '30 minutes' else '12 hours' end,

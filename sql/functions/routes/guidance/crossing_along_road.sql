@@ -13,6 +13,7 @@ declare
     v_first_bearing constant float8 := core.bearing(st_startpoint(v_onto)::point, st_pointn(v_onto, 2)::point);
     v_last_bearing constant float8 := core.bearing(st_pointn(v_off, -2)::point, st_endpoint(v_off)::point);
 begin
+    -- She is told to cross at the last marked crossing on the way, or else where she leaves the road.
     perform from core.contact_at(p_pieces[1].edge_id, p_pieces[2].vertex_id) as a
     cross join core.contact_at(p_pieces[v_last].edge_id, p_pieces[v_last].vertex_id) as b
     where sind(a.side - v_first_bearing) * sind(b.side - v_last_bearing) < -0.5;

@@ -9,6 +9,8 @@ declare
         + 0.1 * coalesce(p_shortest.carriageway_m - p_route.carriageway_m, 0)
         + core.crossing_danger(p_shortest) - core.crossing_danger(p_route);
 begin
+    -- An avoided metre of isolated way is worth an exposure of 1, and one of carriageway beside a sidewalk 0.1. A walk
+    -- with more exposure must avoid at least one crossing, or 30 m of isolated or busy ways.
     if core.has_more_exposure(p_route, p_shortest) then
         return v_avoided_m >= p_route.exposure_m - p_shortest.exposure_m
             and core.route_advantages(p_route, p_shortest) <> '{}';

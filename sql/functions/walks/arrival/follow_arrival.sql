@@ -21,6 +21,9 @@ declare
     v_from_at timestamptz := p_watch.located_at;
     v_moved_m constant float8 := st_distance(p_watch.stop_m, p_at_m);
 begin
+    -- A plausible step between two positions is 50 m, plus 2.5 m/s or twice her own pace. After a jump, she must walk
+    -- on by 15 m, or stop. She has stopped while she stays within 25 m, or more if her positions are inaccurate. If her
+    -- route passes the house and comes back, she must have been seen on the later part, or stop for three minutes.
     watch := p_watch;
     has_arrived := false;
     -- A position on the sidewalk often drifts just across the wall. So she must be seen clearly inside. Only after

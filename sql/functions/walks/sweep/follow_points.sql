@@ -45,6 +45,7 @@ begin
                 -- A ride is off course by the distance that it has lost. One-way streets, bridges and ring roads cost some.
                 watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
                 v_away_m := st_distance(watch.destination_m, v_at_m) - watch.nearest_m;
+                -- Allow 1 km, or 10 % of her closest distance to the destination if that is more.
                 v_allowed_m := greatest(1000, watch.nearest_m / 10);
             else
                 v_away_m := st_distance(watch.route_m, v_at_m);
@@ -91,6 +92,7 @@ begin
         watch.located_at := v_point.recorded_at;
         v_located_m := v_at_m;
         if watch.still_after is not null
+            -- Positions count as one place within 50 m, or within twice their accuracy if that is more.
             and coalesce(core.metres_apart(watch.still_at, v_point.geom) > greatest(50, 2 * v_point.accuracy_m), true)
         then
             watch.still_since := v_point.recorded_at;
