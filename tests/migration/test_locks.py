@@ -7,10 +7,23 @@ from ops.database.schema.migrations import known
 LOCKED = re.compile(r"(?:alter|drop) table (?:if exists )?(?:only )?(\S+)", re.IGNORECASE)
 CHANGED = re.compile(r"(?:with\b.*?)?(?:update|delete from|merge into)\s+(\S+)", re.IGNORECASE)
 FEW_ROWS = {"core.message_templates"}
+SLOW = re.compile(r"crime_data|road_edges|journey_points[^']|core\.cities|city_risk|_crimes\(")
+URGENT = re.compile(
+    r"(?:update|insert into|delete from) core\."
+    r"(?:alerts|alert_(?:deliveries|links|recipients|settings)|owed_messages|watches"
+    r"|contact_links|check_in_links|journey_shares|access_notices|reply_phrases)\b"
+)
+
+
+def test_calls_wait_for_the_rows_of_alarms_but_not_for_maps_or_crimes() -> None:
+    for migration in (each for each in known() if each.phase == "data"):
+        misplaced = URGENT if migration.is_deferred else SLOW
+        for statement in migration.statements:
+            assert not misplaced.search(statement.text), f"{migration.name} line {statement.line}"
 
 
 def test_no_migration_changes_rows_after_locking_a_table() -> None:
-    """Slow changes to rows belong in the phase `data`.
+    """Slow changes to rows belong in a deferred `data` migration.
 
     All `pre` migrations share one transaction, so a slow one would keep readers waiting for the
     locks that earlier migrations in that transaction took.

@@ -9,6 +9,10 @@ functions. `post` runs once no old code is serving. `no-transaction` commits eac
 separately, for commands that cannot run in a transaction. After a failure the whole file runs
 again, so its statements must be idempotent. `superuser` runs as the superuser instead of
 saferoute_owner.
+
+`pre`, the files and `data` commit together, so that no caller meets a new function without the rows
+that it reads. Calls wait meanwhile. Slow work therefore belongs in `data no-transaction`, which
+runs after that commit, and the new functions must work without it.
 """
 
 import hashlib
@@ -18,7 +22,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
-from itertools import pairwise
+from itertools import pairwise, product
 from pathlib import Path
 
 import psycopg
@@ -32,6 +36,11 @@ PHASES = ("pre", "data", "post")
 _NAME = re.compile(r"(\d{4})_([a-z0-9]+(?:_[a-z0-9]+)*)")
 _HEADER = "-- migration: "
 _FLAGS = ("no-transaction", "superuser")
+_SLOW = {9, 16, 21, 23, 28, 32, 40, 47, 56, 62, 64, 65, 73, 80, 81, 94, 101}
+"""The `data` migrations that need a transaction but read whole maps, crimes or histories.
+
+An SOS must not wait for them, so each commits by itself. No alert, watch or link may need one.
+"""
 _EARLIER = re.compile(r"^-- also applied as sha256:([0-9a-f]{64})$", re.MULTILINE)
 _CONCURRENT_INDEX = re.compile(r"^create index concurrently (?:if not exists )?(\w+)", re.MULTILINE)
 _TRANSACTION_CONTROL = re.compile(
@@ -69,6 +78,11 @@ class Migration:
     def title(self) -> str:
         """The part of the name after the number."""
         return self.name[5:]
+
+    @property
+    def is_deferred(self) -> bool:
+        """Whether this is a `data` migration that runs while the new functions already serve."""
+        return self.phase == "data" and (not self.in_transaction or self.number in _SLOW)
 
     @property
     def checksum(self) -> str:
@@ -164,8 +178,8 @@ def check_applied(applied: Sequence[Applied], found: Sequence[Migration]) -> Non
                 f"{entry.began_at:%F %T} UTC: restore the file from git, and put the change into "
                 "a new migration"
             )
-    for phase in PHASES:
-        ordered = [migration for migration in found if migration.phase == phase]
+    for group in product(PHASES, (False, True)):
+        ordered = [each for each in found if (each.phase, each.is_deferred) == group]
         for earlier, later in pairwise(ordered):
             if later.number in noted and earlier.number not in noted:
                 raise OperatorError(

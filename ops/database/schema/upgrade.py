@@ -1,9 +1,10 @@
 """Brings a database to this code's schema, by a full install or by applying pending changes.
 
-An advisory lock allows one run at a time. Migrations run in numeric order within their phase. The
-changed files of `sql/` run after the `pre` migrations, in the same transaction if possible. If a
-table lock is not granted within `lock_timeout`, the whole transaction is rolled back and retried.
-Other queries therefore never queue behind a waiting migration for longer than `lock_timeout`.
+An advisory lock allows one run at a time. Migrations run in numeric order within their phase,
+except that deferred `data` migrations come after the others. The changed files of `sql/` run
+between `pre` and `data`, in the same transaction as both if possible. If a table lock is not
+granted within `lock_timeout`, the whole transaction is rolled back and retried. Other queries
+therefore never queue behind a waiting migration for longer than `lock_timeout`.
 """
 
 import time
@@ -82,7 +83,7 @@ class Step:
     """If true, this step runs in the same transaction as the neighbouring steps that also set
     `joins`.
 
-    A table and the functions that use it are then changed atomically.
+    A table, its rows and the functions that use them are then changed atomically.
     """
     replaces: Sequence[str] = ()
     """The objects that the step defines in full or drops, such as `function core.geohash_box`."""
@@ -174,9 +175,9 @@ def due(state: State, phase: str | None) -> list[Step]:
     if phase is not None and phase not in PHASES:
         raise OperatorError(f"{phase} is not a phase: set --phase to {' or '.join(PHASES)}")
     steps: dict[str, list[Step]] = {each: [] for each in migrations.PHASES}
-    for migration in state.pending:
+    for migration in sorted(state.pending, key=lambda each: each.is_deferred):
         act = partial(_apply, migration=migration)
-        joins = migration.phase == "pre" and migration.in_transaction
+        joins = migration.phase != "post" and migration.in_transaction and not migration.is_deferred
         step = Step(migration.name, act, [migration.name], migration.in_transaction, joins)
         steps[migration.phase].append(step)
     if state.outdated:
