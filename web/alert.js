@@ -221,6 +221,7 @@ function outcome(alert) {
 function show(alert) {
   var name = { name: alert.from_name };
   var isInDoubt = isUnconfirmed(alert) && !alert.drill;
+  document.body.className = "";
   showBanner(alert);
   showPlace(alert);
   showMessages(alert);
@@ -237,6 +238,18 @@ function show(alert) {
   showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));
   showNextCall(alert);
   showButtons(alert);
+}
+
+// Hides the alert, and leaves only the ways to call the walker or the emergency number.
+function showGone() {
+  document.body.className = "gone";
+  document.title = "Safe Route";
+  put("title", document.title);
+  element("banner").className = "banner";
+  showPosition(null, []);
+  put("outcome", words.gone);
+  element("outcome").className = "";
+  offer([]);
 }
 
 function findCommonNumber() {
@@ -297,13 +310,10 @@ function ask(name, isByItself) {
       }
     } else if (answer.code === "SR092" && name !== "alert_by_link") {
       ask("alert_by_link");
-    } else if (answer.code === "SR054") {
+    } else if (isRefusal(answer)) {
       known = null;
-      isOver = true;
-      put("outcome", words.gone);
-      element("outcome").className = "";
-      put("question", "");
-      offer([]);
+      isOver = isConfirming = false;
+      showGone();
     } else if (!isByItself) {
       put("outcome", words.failed);
       if (known) {
@@ -320,7 +330,8 @@ function ask(name, isByItself) {
 
 // Polls the alert's state, so that a contact does not set out to help after the alert has ended.
 function look() {
-  if ((!isOver || (known && (known.other_alarm_open || known.can_reopen))) && !isWaiting && Date.now() - askedAt > POLL_MS) {
+  var mayChange = !isOver || (known && (known.other_alarm_open || known.can_reopen));
+  if (mayChange && !hasGivenUp() && !isWaiting && Date.now() - askedAt > POLL_MS) {
     ask("alert_by_link", true);
   } else if (isOver && known) {
     show(known); // Redraw to update the "minutes ago" text.

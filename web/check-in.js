@@ -154,11 +154,19 @@ function draw() {
 
 function receive(status, answer) {
   if (status === 200) {
+    if (isGone) {
+      isGone = false;
+      put("trouble", "");
+      if (sensor !== -1) {
+        locate();
+      }
+    }
     warning = answer;
     draw();
-  } else if (answer.code === "SR054") {
+  } else if (isRefusal(answer)) {
     isGone = true;
     put("title", "Safe Route");
+    element("banner").className = "banner";
     put("why", "");
     put("outcome", "");
     put("trouble", words.gone);
@@ -169,7 +177,7 @@ function receive(status, answer) {
 
 function poll() {
   var before = answers;
-  if (!isGone && !isSending) {
+  if (!hasGivenUp() && !isSending) {
     post("warning_by_link", function (status, answer) {
       if (before === answers) {
         receive(status, answer);

@@ -76,7 +76,7 @@ function ask(name, given) {
         put("blocked", answer.text_start_to ? fill(words.blocked, { number: answer.text_start_to }) : "");
         showMessengers(answer.messengers || []);
         offer(answer.is_asked_again ? ["confirm", "withdraw"] : BUTTONS[answer.state]);
-      } else if (answer.code === "SR054") {
+      } else if (isRefusal(answer)) {
         put("outcome", words.gone);
         offer([]);
       } else {

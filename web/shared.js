@@ -18,6 +18,12 @@ var POLL_MS = 10000;
 var STALE_MS = 60000;
 // A position older than this is shown as old.
 var OLD_MS = 600000;
+// A server may refuse a valid link for a moment. A refused request is therefore repeated after RECHECK_MS, and pages go on polling a dead
+// link for GIVE_UP_MS.
+var RECHECK_MS = 2000;
+var GIVE_UP_MS = 120000;
+// When the link was found dead, or 0 while it works.
+var goneAt = 0;
 // The consistency token of the last write, so that the next read sees that write.
 var written = "";
 // Milliseconds by which this phone's clock is ahead of the server's.
@@ -188,6 +194,36 @@ function send(method, path, headers, body, done) {
   request.send(body);
 }
 
+function isRefusal(answer) {
+  return answer.code === "SR054" || answer.code === "SR096";
+}
+
+function hasGivenUp() {
+  return goneAt > 0 && Date.now() - goneAt > GIVE_UP_MS;
+}
+
+// Sends a request that carries the link's token, like `send`, and asks again before it reports that the link is dead.
+function sendWithLink(method, path, headers, body, done) {
+  function report(status, answer) {
+    if (status === 200) {
+      goneAt = 0;
+    } else if (isRefusal(answer)) {
+      goneAt = goneAt || Date.now();
+    }
+    done(status, answer);
+  }
+  send(method, path, headers, body, function (status, answer) {
+    // A refusal with details comes from a server that knows the link, and has seen it end.
+    if (isRefusal(answer) && !answer.details && !goneAt) {
+      setTimeout(function () {
+        send(method, path, headers, body, report);
+      }, RECHECK_MS);
+    } else {
+      report(status, answer);
+    }
+  });
+}
+
 // Calls an API function with the link's token and the optional arguments `more`.
 function post(name, done, more) {
   var given = more || {};
@@ -196,7 +232,7 @@ function post(name, done, more) {
   if (written) {
     headers["X-Consistency-Token"] = written;
   }
-  send("POST", "rpc/" + name, headers, JSON.stringify(given), done);
+  sendWithLink("POST", "rpc/" + name, headers, JSON.stringify(given), done);
 }
 
 // Calls an API function with the link's token, like `post`, and disables the buttons until `offer` enables them again.

@@ -181,7 +181,7 @@ function showPlan() {
 function show() {
   var isStale = isFailing && Date.now() - heardAt > STALE_MS;
   var mood = walk ? tone() : "";
-  if (walk || !isOver) {
+  if (walk || !goneAt) {
     put("outcome", isStale ? words.offline : walk ? sentence() : "…");
     document.title = (sender.name ? sender.name + ": " : "") + element("outcome").textContent;
   }
@@ -228,13 +228,13 @@ function take(message) {
   }
   draw();
   if (walk.state === "ended" && walk.ended_at && !walk.alert) {
-    finish();
+    isOver = true;
+    disconnect();
   }
   show();
 }
 
-function finish() {
-  isOver = true;
+function disconnect() {
   isFailing = false;
   offer([]);
   if (stream) {
@@ -296,11 +296,11 @@ function withNewer(answer, before) {
 function ask() {
   var before = walk && walk.position;
   askedAt = Date.now();
-  send("GET", "live/events?once=true&last_seq=" + through, { Authorization: "Bearer " + token }, null, function (status, answer) {
+  sendWithLink("GET", "live/events?once=true&last_seq=" + through, { Authorization: "Bearer " + token }, null, function (status, answer) {
     if (isOver) {
       return;
     }
-    isFailing = status !== 200 && answer.code !== "SR096";
+    isFailing = status !== 200 && !goneAt;
     if (status === 200 && answer.type === "snapshot") {
       heardAt = Date.now();
       offer(["refresh"]);
@@ -308,12 +308,12 @@ function ask() {
       if (!stream && !isOver) {
         listen();
       }
-    } else if (answer.code === "SR096") {
-      finish();
+    } else if (isRefusal(answer)) {
+      disconnect();
       walk = null;
       show();
       put("outcome", words["link_" + answer.details] || words.link_unknown);
-    } else {
+    } else if (!goneAt) {
       offer(["refresh"]);
       show();
     }
@@ -325,7 +325,7 @@ function look() {
     stream.abort();
   }
   // Polls even while the stream is open, because the stream does not report an SOS.
-  if (!isOver && Date.now() - askedAt > POLL_MS) {
+  if (!isOver && !hasGivenUp() && Date.now() - askedAt > POLL_MS) {
     ask();
   }
   show();

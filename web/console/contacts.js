@@ -3,7 +3,7 @@
 // alerted, the people who can see the user's position now, and the walkers who have named the user
 // as a contact.
 
-import { rpc } from "./call.js";
+import { rpc, withLink } from "./call.js";
 import { byId, inputById, make, say } from "./dom.js";
 import { knownContacts } from "./emergency.js";
 import { attempt, confirmed, onSubmit, rowButton } from "./forms.js";
@@ -159,9 +159,9 @@ async function connect() {
   const token = invitation;
   invitation = undefined;
   history.replaceState(null, "", location.pathname);
-  const { from_name: name } = await rpc("contact_invitation", { token });
+  const { from_name: name } = await withLink(() => rpc("contact_invitation", { token }));
   if (await confirmed(t("connect_sure", { name }), t("connect"))) {
-    await rpc("connect_contact", { token });
+    await withLink(() => rpc("connect_contact", { token }));
     await showWalkers();
     byId("relying").focus();
   }

@@ -2,7 +2,7 @@
 // The page /safety: everything that can see the person or act for her, and the undo link of a notice.
 
 import { announcePerson } from "./account.js";
-import { rpc } from "./call.js";
+import { rpc, withLink } from "./call.js";
 import { byId, inputById, make, say } from "./dom.js";
 import { attempt, confirmed, onSubmit, rowButton } from "./forms.js";
 import { begin, onPerson, signedIn } from "./frame.js";
@@ -122,7 +122,7 @@ function showPage(who) {
 
 async function showUndo() {
   try {
-    const { event, happened_at: at, phone, email } = await previewUndo(undoToken);
+    const { event, happened_at: at, phone, email } = await withLink(() => previewUndo(undoToken));
     say(byId("undo-what"), t(event.startsWith("password") ? "undo_password" : "undo_address", { time: clock(at) }));
     say(byId("undo-note"), t("undo_note", { addresses: list([phone, email].filter(Boolean)) }));
     byId("undo-section").hidden = false;
