@@ -1,5 +1,7 @@
 """Upgrade an earlier release on one server, under calls and with an open alert.
 
+Every kind of link that the release can read is polled throughout.
+
 The server is a public one with its own settings file, so it needs no system user and no unit.
 `tests/machines/test_one_server.py` covers those. The first test upgrades the previous release. The
 others run in order on one server, whose release is so old that PostgreSQL must restart.
@@ -24,12 +26,18 @@ import pytest
 from ops.servers.supervision import Supervisor
 from tests.migration.releases import NEEDS_RESTART, PREVIOUS
 from tests.support import named_town
+from tests.support.links import add_links
 from tests.support.stack import Stack, four_ports
-from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, summary
+from tests.support.upgrading import LINKS, TRAFFIC, Call, calls, check_out, failed, polling, summary
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.servers, pytest.mark.outside]
 STAKE = "Watched walks: 1."
+CONTACT = """insert into core.contacts
+    (contact_id, user_id, name, from_name, channel, address, language, priority, state)
+    values (gen_random_uuid(), %s, 'Mum', 'Kim', 'sms', '+442079460001', 'en', 1, 'accepted')
+    returning contact_id"""
+IS_ALERTED = "select count(contact_id) from core.alert_deliveries where user_id = %s"
 
 
 @dataclass
@@ -67,9 +75,9 @@ class Server:
         assert code == 0, said
         return said
 
-    def ask(self, query: str) -> Any:
+    def ask(self, query: str, *values: object) -> Any:
         with self.stack.connect("admin", "primary") as admin:
-            return admin.execute(query).fetchone()[0]
+            return admin.execute(query, values).fetchone()[0]
 
     def pids(self) -> dict[str, int]:
         return {each.name: each.pid for each in Supervisor(self.stack.folder).processes()}
@@ -99,13 +107,21 @@ def serving(release: str, folder: Path) -> Iterator[Server]:
         # The self-test calls the public address, so that must be a port of this test's own.
         public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
         server.run("stack", "up", *public, "--osm", named_town.write(folder))
-        tokens = [server.run("token", "--sub", uuid4()).strip() for _ in range(2)]
-        command = [sys.executable, TRAFFIC, f"http://127.0.0.1:{server.stack.ports[3]}", *tokens]
+        url, walker = f"http://127.0.0.1:{server.stack.ports[3]}", str(uuid4())
+        tokens = [server.run("token", "--sub", user).strip() for user in (walker, uuid4())]
+        server.ask(CONTACT, walker)
+        command = [sys.executable, TRAFFIC, url, *tokens]
         with server.log.open("ab") as log, subprocess.Popen(command, stdout=log) as traffic:
             try:
-                assert not failed(server.calls_after(0))
-                check_out(server.clone, None)
-                yield server
+                wait_for(lambda: server.ask(IS_ALERTED, walker), "a message to the contact", 60)
+                with server.stack.connect("admin", "primary") as admin:
+                    links = add_links(admin, walker)
+                if release == NEEDS_RESTART:
+                    del links["check_in_links"]  # It cannot read this link without checking in.
+                with polling(url, links, server.log):
+                    assert not failed(server.calls_after(0))
+                    check_out(server.clone, None)
+                    yield server
             finally:
                 traffic.kill()
     finally:
@@ -134,6 +150,7 @@ def test_the_previous_release_is_upgraded_under_calls_with_an_open_alert(folder:
         assert kept == {"primary", "redis-1", "gateway"}
         assert "nothing to apply" in server.run("migrate", "--dry-run")
         assert server.ask(walk) == before
+        assert {call.function for call in made} >= set(LINKS)
 
 
 def test_a_dry_run_lists_the_steps_and_changes_nothing(server: Server) -> None:

@@ -23,22 +23,29 @@ HERE = {"lon": -77.034, "lat": 38.9}
 TRIP = {"from_lon": -77.034, "from_lat": 38.9, "to_lon": -77.028, "to_lat": 38.906}
 
 
+def timed(function: str, url: str, token: str | None, arguments: object) -> bytes:
+    """Make one request, and return its line of the log. Without arguments, it is a GET."""
+    headers = {"Content-Type": "application/json"}
+    if token:
+        headers["Authorization"] = f"Bearer {token}"
+    body = None if arguments is None else json.dumps(arguments).encode()
+    request = urllib.request.Request(url, body, headers)
+    began, error = time.time(), ""
+    try:
+        with urllib.request.urlopen(request, timeout=30) as response:
+            status = response.status
+            response.read()
+    except urllib.error.HTTPError as refusal:
+        status, error = refusal.code, refusal.read().decode()
+    except OSError as problem:
+        status, error = 0, repr(problem)
+    line = {"function": function, "status": status, "began": began, "error": error}
+    return json.dumps({**line, "seconds": time.time() - began}).encode() + b"\n"
+
+
 def main(url: str, walker: str, caller: str) -> None:
     def call(token: str, function: str, **arguments: object) -> None:
-        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-        body = json.dumps(arguments).encode()
-        request = urllib.request.Request(f"{url}/rpc/{function}", body, headers)
-        began, error = time.time(), ""
-        try:
-            with urllib.request.urlopen(request, timeout=30) as response:
-                status = response.status
-                response.read()
-        except urllib.error.HTTPError as refusal:
-            status, error = refusal.code, refusal.read().decode()
-        except OSError as problem:
-            status, error = 0, repr(problem)
-        line = {"function": function, "status": status, "began": began, "error": error}
-        os.write(1, json.dumps({**line, "seconds": time.time() - began}).encode() + b"\n")
+        os.write(1, timed(function, f"{url}/rpc/{function}", token, arguments))
 
     def send_position() -> None:
         points = [{"recorded_at": datetime.now(UTC).isoformat(), **HERE}]

@@ -1,17 +1,30 @@
-"""Switch a folder between releases, and read the log that `upgrade_traffic.py` writes."""
+"""Switch a folder between releases, poll links, and read the log of `upgrade_traffic.py`."""
 
 import os
 import shutil
 import subprocess
+import threading
 from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
 from common.system.paths import REPOSITORY
 from tests.migration.releases import code_of
 from tests.support.logs import records
+from tests.support.upgrade_traffic import timed
 
 TRAFFIC = Path(__file__).with_name("upgrade_traffic.py")
+LINKS = {
+    # The request that opens each kind of link, and a pause that keeps it below its rate limit.
+    "alert_links": ("rpc/alert_by_link", 0.25),
+    "contact_links": ("rpc/contact_invitation", 0.25),
+    "check_in_links": ("rpc/warning_by_link", 0.25),
+    "journey_shares": ("live/events?once=true", 0.5),
+    "access_notices": ("auth/undo-preview", 0.7),
+}
 _IGNORED = (".venv", "__pycache__", "safe_route.egg-info")
 
 
@@ -36,6 +49,27 @@ def check_out(clone: Path, release: str | None) -> None:
                 path.unlink()
 
 
+@contextmanager
+def polling(url: str, tokens: dict[str, str], log: Path) -> Iterator[None]:
+    """Open the links of `add_links` again and again, and append these calls to the log."""
+    done = threading.Event()
+
+    def poll(kind: str) -> None:
+        (path, pause_s), token = LINKS[kind], tokens[kind]
+        bearer, body = (token, None) if kind == "journey_shares" else (None, {"token": token})
+        with log.open("ab", buffering=0) as lines:
+            while not done.wait(pause_s):
+                lines.write(timed(kind, f"{url}/{path}", bearer, body))
+
+    with ThreadPoolExecutor(len(tokens)) as threads:
+        polls = threads.map(poll, tokens)
+        try:
+            yield
+        finally:
+            done.set()
+        list(polls)  # Raise the error of a thread that has stopped early.
+
+
 @dataclass(frozen=True)
 class Call:
     """One call of the traffic. Its status is 0 if there was no response."""
@@ -57,7 +91,9 @@ def failed(some: list[Call]) -> list[Call]:
 
 
 def summary(some: list[Call]) -> str:
-    """Return the counts of the calls and their longest duration, for the test's output."""
+    """Return the counts of the calls, their longest duration and their errors, for printing."""
     counts = dict(Counter(call.function for call in some))
     slowest = max(call.seconds for call in some)
-    return f"{len(failed(some))} of {len(some)} calls failed, slowest {slowest:.1f} s: {counts}"
+    total = f"{len(failed(some))} of {len(some)} calls failed, slowest {slowest:.1f} s: {counts}"
+    failures = Counter(f"{call.function}: {call.status} {call.error}" for call in failed(some))
+    return "\n".join([total, *(f"{count} times {what}" for what, count in failures.items())])
