@@ -203,7 +203,8 @@ class _Issuer:
         if claims.get("exp") is None or not isinstance(sub, str) or not sub:
             raise invalid("PGRST303", "The JWT must have the claims 'exp' and 'sub'")
         if not self.is_other:
-            return {**claims, "is_own_account": True}
+            # A token from `saferoute token` has no session, and needs no account.
+            return {**claims, "is_own_account": "sid" in claims}
         namespace = uuid.uuid5(uuid.NAMESPACE_URL, self.name)
         person = str(uuid.uuid5(namespace, sub))
         times: dict[str, Any] = {

@@ -99,3 +99,13 @@ def test_an_external_providers_user_needs_a_recent_sign_in_to_delete_the_account
     assert_error(delete(client, bearer(sub=user_id, auth_time=time.time() - 600)), 401, "SR232")
     assert delete(client, bearer(sub=user_id, auth_time=time.time())).status_code == 204
     assert_error(client.post("/rpc/my_places", headers=bearer(sub=user_id)), 401, "SR230")
+
+
+def test_an_sos_asks_for_a_sign_in_if_a_restore_has_dropped_the_account(
+    client, person: Person, database
+) -> None:
+    tokens = person.sign_up()
+    database.execute("delete from core.users where user_id = %s", [tokens["user_id"]])
+    sos = {"alert_id": str(uuid.uuid4())}
+    response = client.post("/rpc/raise_sos", json=sos, headers=signed(tokens))
+    assert "no longer exists" in assert_error(response, 401, "SR041")["details"]
