@@ -2,32 +2,38 @@ create or replace function core.with_surcharges(
     p_arcs text, p_pieces core.near_piece[], p_circles circle[], p_aversion float8,
     p_from_edge bigint, p_from_fraction float8, p_to_edge bigint, p_to_fraction float8
 ) returns text
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
 as $$
-with surcharges as (
-    select p.edge_id as arc, p.surcharge_m from unnest(p_pieces) as p where p.begins = 0 and p.ends = 1
-    union all
-    select a.arc, p.surcharge_m
-    from core.end_arcs(p_from_edge, p_from_fraction, point(0, 0), p_to_edge, p_to_fraction, point(0, 0)) as a
-    inner join unnest(p_pieces) as p on p.edge_id = a.edge_id
-    where p.begins = least(a.from_fraction, a.to_fraction) and p.ends = greatest(a.from_fraction, a.to_fraction)
-)
+declare
+    v_query text;
+begin
+    with surcharges as (
+        select p.edge_id as arc, p.surcharge_m from unnest(p_pieces) as p where p.begins = 0 and p.ends = 1
+        union all
+        select a.arc, p.surcharge_m
+        from core.end_arcs(p_from_edge, p_from_fraction, point(0, 0), p_to_edge, p_to_fraction, point(0, 0)) as a
+        inner join unnest(p_pieces) as p on p.edge_id = a.edge_id
+        where p.begins = least(a.from_fraction, a.to_fraction) and p.ends = greatest(a.from_fraction, a.to_fraction)
+    )
 
--- Look the arcs up in a JSON object, because the planner may run a join as a nested loop.
-select format(
-    $query$
-    select arc, source, target, direction, source_at, target_at, cost + %L::float8 * coalesce(
-        case when arc = any(%L::bigint[]) then (%L::jsonb -> arc::text)::float8 end,
-        round((%s) * length_m / nullif(source_at <-> target_at, 0)), 0) as cost
-    from (%s) as a
-    where arc <> all(%L::bigint[])
-    $query$,
-    1 + p_aversion, array_agg(s.arc), jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m)),
-    (select coalesce(string_agg(core.arc_surcharge(c.area), ' + '), '0') from unnest(p_circles) as c (area)), p_arcs,
-    coalesce(array_agg(s.arc) filter (where s.surcharge_m is null), '{}')
-)
-from surcharges as s
+    -- Look the arcs up in a JSON object, because the planner may run a join as a nested loop.
+    select format(
+        $query$
+        select arc, source, target, direction, source_at, target_at, cost + %L::float8 * coalesce(
+            case when arc = any(%L::bigint[]) then (%L::jsonb -> arc::text)::float8 end,
+            round((%s) * length_m / nullif(source_at <-> target_at, 0)), 0) as cost
+        from (%s) as a
+        where arc <> all(%L::bigint[])
+        $query$,
+        1 + p_aversion, array_agg(s.arc), jsonb_strip_nulls(jsonb_object_agg(s.arc, s.surcharge_m)),
+        (select coalesce(string_agg(core.arc_surcharge(c.area), ' + '), '0') from unnest(p_circles) as c (area)),
+        p_arcs, coalesce(array_agg(s.arc) filter (where s.surcharge_m is null), '{}')
+    ) into v_query
+    from surcharges as s;
+    return v_query;
+end
 $$;
 
 comment on function core.with_surcharges(

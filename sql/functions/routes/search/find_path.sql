@@ -13,6 +13,7 @@ create or replace function core.find_path(
     p_near_pieces core.near_piece[] default '{}',
     p_lamps_off text[] default '{}',
     p_entered_circles circle[] default '{}',
+    p_known_m float8 default 0,
     out edge_ids bigint[],
     out from_fractions float8[],
     out to_fractions float8[],
@@ -30,7 +31,7 @@ declare
     v_arcs text := core.path_arcs(
         p_city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark,
         p_lamps_off);
-    v_slack_m constant float8 := core.first_slack(v_from_at, v_to_at, p_aversion, p_entered_circles);
+    v_slack_m constant float8 := core.first_slack(v_from_at, v_to_at, p_aversion, p_entered_circles, p_known_m);
     v_is_restricted constant boolean := p_avoided <> '{}' or cardinality(p_near_pieces) > 0;
     v_allowed text;
     v_unrestricted bigint[];
@@ -104,11 +105,11 @@ $$;
 
 comment on function core.find_path(
     integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[],
-    text[], circle[]
+    text[], circle[], float8
 ) is
-'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_straight_m). The links in p_avoided are used only if the walk starts or ends on them, and core.with_surcharges applies p_near_pieces and p_entered_circles. docs/explanations/routing.md proves that the result is optimal.';
+'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_straight_m). The links in p_avoided are used only if the walk starts or ends on them, and core.with_surcharges applies p_near_pieces and p_entered_circles. See core.first_slack for p_known_m. docs/explanations/routing.md proves that the result is optimal.';
 grant execute on function core.find_path(
     integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean, core.near_piece[],
-    text[], circle[]
+    text[], circle[], float8
 )
 to saferoute_api;

@@ -1,5 +1,6 @@
-create or replace function core.find_walk(p_trip core.trip, p_aversion float8, p_is_open boolean default true)
-returns core.found_walk
+create or replace function core.find_walk(
+    p_trip core.trip, p_aversion float8, p_is_open boolean default true, p_known_m float8 default null
+) returns core.found_walk
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -17,7 +18,8 @@ begin
             p_trip.city_id, p_trip.edge_ids[v_n - 1], p_trip.fractions[v_n - 1], p_trip.edge_ids[v_n], p_trip.fractions[v_n],
             p_trip.depart_at, p_aversion, p_is_open, v_avoided, p_trip.straight_m, p_trip.is_dark is true,
             coalesce(p_trip.near_pieces, '{}'), coalesce(p_trip.lamps_off, '{}'),
-            coalesce(p_trip.entered_circles, '{}'));
+            coalesce(p_trip.entered_circles, '{}'),
+            case when cardinality(p_trip.edge_ids) = 2 then coalesce(p_known_m, 0) else 0 end);
         if v_path.cost is null then
             return null;
         end if;
@@ -34,6 +36,7 @@ begin
 end
 $$;
 
-comment on function core.find_walk(core.trip, float8, boolean) is
-'Find the least-cost walk for one aversion by running core.find_path from stop to stop. Returns null if there is none.';
-grant execute on function core.find_walk(core.trip, float8, boolean) to saferoute_api;
+comment on function core.find_walk(core.trip, float8, boolean, float8) is
+'Find the least-cost walk for one aversion by running core.find_path from stop to stop. Returns null if there is none. '
+'p_known_m, the length of the walk for another aversion, can speed up a trip without stops on the way.';
+grant execute on function core.find_walk(core.trip, float8, boolean, float8) to saferoute_api;

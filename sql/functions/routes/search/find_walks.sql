@@ -20,7 +20,7 @@ begin
             exit when exists (select from core.fitting_walks(v_found, array[v_asked], p_max_detour) as f
                 where f.aversion = v_asked and (f.walk).aversion > v_aversion);
             continue when v_aversion > v_asked or exists (select from unnest(v_found) as f where f.aversion = v_aversion);
-            v_walk := core.find_walk(p_trip, v_aversion);
+            v_walk := core.find_walk(p_trip, v_aversion, p_known_m => v_found[1].length_m);
             if v_walk.edge_ids is null then
                 return '{}';
             end if;

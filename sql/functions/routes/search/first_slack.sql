@@ -1,5 +1,6 @@
-create or replace function core.first_slack(p_from_at point, p_to_at point, p_aversion float8, p_circles circle[])
-returns float8
+create or replace function core.first_slack(
+    p_from_at point, p_to_at point, p_aversion float8, p_circles circle[], p_known_m float8
+) returns float8
 language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -14,11 +15,15 @@ begin
     end loop;
     -- Without circles, this formula was the fastest of six that were tried on 80 walks of 2 km in Porto, although they
     -- differed little. A walk may leave a circle on its far side and come back, unless the trip is very short.
-    return 200 + (0.4 + 0.1 * least(p_aversion, 5)) * v_distance_m + 2 * least(v_depth_m, 2 * v_distance_m);
+    return greatest(
+        200 + (0.4 + 0.1 * least(p_aversion, 5)) * v_distance_m + 2 * least(v_depth_m, 2 * v_distance_m),
+        -- On 30 trips in Washington, a long way round a circle needed about its own length.
+        case when v_depth_m > 0 then least(p_known_m, 2 * (p_known_m - v_distance_m)) end);
 end
 $$;
 
-comment on function core.first_slack(point, point, float8, circle[]) is
+comment on function core.first_slack(point, point, float8, circle[], float8) is
 'Returns the detour in metres that the first ellipse of core.least_cost_walk allows, between points that may lie in '
-'circles to keep away from (metres of the UTM zone). It affects only the speed of the search.';
-grant execute on function core.first_slack(point, point, float8, circle[]) to saferoute_api;
+'circles to keep away from (metres of the UTM zone). p_known_m is the length of the walk for another aversion, or 0. '
+'The result affects only the speed of the search.';
+grant execute on function core.first_slack(point, point, float8, circle[], float8) to saferoute_api;
