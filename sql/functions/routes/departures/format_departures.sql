@@ -12,6 +12,7 @@ declare
     v_streets constant geometry := (
         select st_collect(e.geom) from core.road_edges as e
         where e.edge_id = any(array(select unnest(w.edge_ids) from unnest(p_walks) as w)));
+    v_pieces constant core.near_piece[] := core.pieces_of_walks(v_trip, p_walks);
 begin
     return (
         with departures as (
@@ -22,7 +23,7 @@ begin
                 extract(hour from p_trips[n].depart_at at time zone v_city.time_zone) as hour
             from generate_subscripts(p_trips, 1) as n
             cross join lateral core.walk_exposure(p_walks[n], p_trips[n]) as r
-            cross join lateral core.needs_report(v_trip, p_walks[n]) as k
+            cross join lateral core.needs_report(v_trip, p_walks[n], v_pieces) as k
             where p_walks[n].edge_ids is not null
         ),
 

@@ -1,4 +1,6 @@
-create or replace function core.needs_report(p_trip core.trip, p_walk core.found_walk) returns core.needs_report
+create or replace function core.needs_report(
+    p_trip core.trip, p_walk core.found_walk, p_pieces core.near_piece[]
+) returns core.needs_report
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -24,7 +26,7 @@ begin
     if p_trip.entered_circles is not null then
         select coalesce(ceil(sum(p.inside_m)), 0), bool_or(p.is_nearer) into v_report.keep_away_m, v_is_nearer
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
-        inner join unnest(core.near_pieces(p_trip, p_trip.entered_circles, p_walk.edge_ids)) as p using (edge_id)
+        inner join unnest(p_pieces) as p using (edge_id)
         where p.begins = least(u.begins, u.ends) and p.ends = greatest(u.begins, u.ends);
     elsif p_trip.kept_away is not null then
         v_report.keep_away_m := 0;
@@ -48,6 +50,7 @@ begin
 end
 $$;
 
-comment on function core.needs_report(core.trip, core.found_walk) is
-'Returns how far a walk is known to be step-free and to keep away from places, if the trip asks for that.';
-grant execute on function core.needs_report(core.trip, core.found_walk) to saferoute_api;
+comment on function core.needs_report(core.trip, core.found_walk, core.near_piece[]) is
+'Returns how far a walk is known to be step-free and to keep away from places, if the trip asks for that. '
+'p_pieces come from core.pieces_of_walks.';
+grant execute on function core.needs_report(core.trip, core.found_walk, core.near_piece[]) to saferoute_api;

@@ -9,6 +9,7 @@ as $$
 declare
     v_aversion constant float8 := core.profile_aversion(p_guidance);
     v_shortest constant core.offered_walk := case when p_routes[1].aversions[1] = 0 then p_routes[1] end;
+    v_pieces constant core.near_piece[] := core.pieces_of_walks(p_trip, p_found);
     v_chosen integer[];
     v_number integer;
     v_route core.offered_walk;
@@ -56,7 +57,8 @@ begin
         end if;
         warnings := nullif(concat_ws(' ', warnings, v_warning), '');
         if p_trip.is_step_free or p_trip.kept_away is not null then
-            v_needs := core.needs_report(p_trip, (select w from unnest(p_found) as w where w.aversion = v_route.best_for));
+            v_needs := core.needs_report(
+                p_trip, (select w from unnest(p_found) as w where w.aversion = v_route.best_for), v_pieces);
             v_warning := nullif(concat_ws(' ', v_warning, v_needs.warning), '');
             -- The walks' warnings about needs are much alike, so the notice repeats only the first.
             if features is null then
