@@ -44,9 +44,10 @@ class Area:
         self.links = links
         self._network = network
         ends = np.concatenate([network.source[links], network.target[links]])
-        self._nodes, degree = np.unique(ends, return_counts=True)
+        degree = np.bincount(ends)
+        self._nodes = np.flatnonzero(degree > 0)
         self._outside = len(self._nodes)
-        is_inner = degree == network.degree[self._nodes]
+        is_inner = degree[self._nodes] == network.degree[self._nodes]
         # Only the entries of the area's own nodes are ever read.
         self._merged = np.empty(len(network.degree), np.int64)
         self._merged[self._nodes] = np.where(is_inner, np.arange(self._outside), self._outside)
@@ -58,6 +59,7 @@ class Area:
         self._arc_link = np.concatenate([forth, back])
         self._forth = len(forth)
         self._priced: tuple[Restrictions, Floats] | None = None
+        self._latest: tuple[list[int], int, int] = [], -1, -1
 
     def extra_metres(self, restrictions: Restrictions) -> Floats:
         """Return the surcharges of `links`. Other hours and aversions reuse them."""
@@ -72,13 +74,19 @@ class Area:
 
         Nodes and arcs are numbered as in the whole network. Raises AreaTooSmallError.
         """
+        starts, ends = self._own(starts), self._own(ends)
+        # The best path costs no more than the previous one does now, so the search can stop there.
+        path, first, last = self._latest
+        limit = int(costs[self._arc_link[path]].sum())
+        limit += dict(starts).get(first, NEVER) + dict(ends).get(last, NEVER)
         self._graph.set_costs(costs[self._arc_link])
-        found = self._graph.search(self._own(starts), self._own(ends), radius=NEVER)
+        found = self._graph.search(starts, ends, radius=min(limit, NEVER))
         if found is None:
             return None
         cost, path, first, last = found
         if first == self._outside or self._outside in self._heads[path]:
             raise AreaTooSmallError
+        self._latest = path, first, last
         links = self.links[self._arc_link[path]]
         forth, back = np.split(self._network.arc_link, [self._network.forth])
         numbers = np.where(

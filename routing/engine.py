@@ -204,30 +204,34 @@ class Engine:
 
     def _part(self, trip: _Trip, aversion: float, start: Point, end: Point) -> list[Piece] | None:
         key = Key.of(trip.network.city_id, trip.week_hour, trip.is_dark, aversion, trip.lamps_off)
-        walk = self._search(trip, key, start, end)
+        # An unrestricted walk is of no use if it begins or ends in a circle.
+        is_inside = trip.restrictions.is_in_circle(start) or trip.restrictions.is_in_circle(end)
+        walk = [] if is_inside else self._search(trip, key, start, end)
         if walk is None or trip.is_free:
             return walk
         if end[0] in trip.closed.links:
             return None  # The destination is closed. Only SQL has the rules for that case.
         # The search above ignored closures, steps and restrictions. If its walk meets none, it is
         # still the best, because they can only make other walks more expensive.
-        is_restricted = trip.restrictions.affect(trip.network, walk)
+        is_restricted = is_inside or trip.restrictions.affect(trip.network, walk)
         if not (is_restricted or _is_barred(trip, walk, start, end)):
             return walk
         if not _corners(trip.network, (start, end)).isdisjoint(trip.closed.gates):
             return None  # SQL handles walks that start or end at a closed gate
-        key = replace(
+        open_key = replace(
             key,
             closures=trip.closed.digest,
             month=trip.month,
             minutes=trip.minutes,
             is_step_free=trip.is_step_free,
         )
-        detour = walk if is_restricted else self._search(trip, key, start, end)
-        if detour and trip.restrictions.affect(trip.network, detour):
-            detour = _search_area(self.costs, trip, key, start, end, trip.restrictions)[0]
-        if detour and _thresholds(trip.network, detour) > _thresholds(trip.network, walk):
-            return None  # The only way round leads over private ground, so SQL decides.
+        detour = None if is_restricted else self._search(trip, open_key, start, end)
+        if is_restricted or (detour and trip.restrictions.affect(trip.network, detour)):
+            detour = _search_area(self.costs, trip, open_key, start, end, trip.restrictions)[0]
+        if detour and (thresholds := _thresholds(trip.network, detour)):
+            walk = walk or self._search(trip, key, start, end) or []
+            if thresholds > _thresholds(trip.network, walk):
+                return None  # The only way round leads over private ground, so SQL decides.
         return detour
 
     def _search(self, trip: _Trip, key: Key, start: Point, end: Point) -> list[Piece] | None:

@@ -8,7 +8,7 @@ import numpy as np
 
 from common.graphs.hierarchy import Numbers
 from routing.network import Floats, Network
-from routing.walks import Piece
+from routing.walks import Piece, Point
 
 
 @dataclass(frozen=True)
@@ -59,6 +59,10 @@ class Restrictions:
         """Return the extra metres of a piece in `surcharges`, in either direction."""
         link, begin, end = piece
         return self.surcharges.get(piece if begin < end else (link, end, begin), 0)
+
+    def is_in_circle(self, stop: Point) -> bool:
+        """Return whether the link of a stop reaches into one of `circles`."""
+        return 0 < self.surcharge((stop[0], 0, 1)) < np.inf
 
     def affect(self, network: Network, walk: list[Piece]) -> bool:
         """Return whether the walk may use anything that is barred or costs more."""

@@ -325,6 +325,19 @@ def test_a_private_road_is_no_way_round(shared_db, engine, wish) -> None:
         by_postgresql(shared_db, asked)
 
 
+def test_a_private_road_is_no_way_round_from_inside_a_circle(shared_db, engine) -> None:
+    asked = trip("closed or private", end=(390, 0)) | {"avoid": ["Arcade"]}
+    house = {"lon": asked["from_lon"], "lat": asked["from_lat"], "radius_m": 30}
+    assert by_engine(shared_db, engine, asked | {"keep_away": [house]}) is None
+
+
+def test_the_engine_leads_a_resident_home_from_inside_a_circle(shared_db, engine) -> None:
+    asked = trip("private road", end=(150, 0))
+    asked |= {"keep_away": [{"lon": asked["from_lon"], "lat": asked["from_lat"], "radius_m": 30}]}
+    [walk] = by_engine(shared_db, engine, asked)["features"]
+    assert "private" in walk["properties"]["cautions"]
+
+
 def test_no_walk_ends_on_a_private_way_that_nothing_leads_to(shortest_m) -> None:
     assert shortest_m("unconnected", end=(90, 100)) == 110
 
