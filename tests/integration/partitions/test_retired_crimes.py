@@ -183,7 +183,11 @@ def test_a_restored_month_returns_from_the_retention_schema_when_the_retention_i
     db.execute("select partman.run_maintenance()")
     db.execute(configure, [None])
     assert maintenance.maintain_set(owner, crimes).problem is None
-    assert fingerprint(db, CRIMES)[0] == fingerprint(db, f"{CRIMES}_p2016_05")[0] == 20
+    # The name of the month depends on pg_partman's version.
+    rows_by_schema = """select c.relnamespace::regnamespace::text, count(*)
+        from core.crime_data as d, pg_partition_ancestors(d.tableoid) as a, pg_class as c
+        where c.oid = a.relid and c.relispartition and c.relkind = 'p' group by c.oid"""
+    assert db.execute(rows_by_schema).fetchall() == [("core", 20)]
     db.execute("select partman.run_maintenance()")
 
 
