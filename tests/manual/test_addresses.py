@@ -84,6 +84,11 @@ def test_a_mistyped_address_offers_the_page_that_was_meant(client: httpx.Client,
     assert html(client, urljoin(str(answer.url), nearest)) == html(client, "how-to/upgrade")
 
 
+@pytest.mark.usefixtures("site")
+def test_a_moved_page_redirects_on_any_web_server() -> None:
+    assert "url=../how-to/upgrade.html" in (manual.SITE / "how-to/roll.html").read_text()
+
+
 def test_an_address_like_no_page_leads_to_the_front_page(plain: httpx.Client) -> None:
     answer = plain.get('<a href="x">' * 300, headers=BROWSER)
     assert (answer.status_code, re.findall('href="(.*?)"', answer.text)) == (404, ["/manual/"])
