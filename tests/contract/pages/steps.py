@@ -92,7 +92,8 @@ async def leave_route(town: Town, phone: Phone) -> tuple[float, float]:
     route = of_watch(town, phone, "st_astext(route)")
     corners = ((START[0], HOME[1]), (HOME[0], START[1]), (-77.031, 38.904))
     lon, lat = max(corners, key=lambda corner: town.one(DISTANCE, route, *corner))
-    for step in (0, 0.0002):
+    # Neither longitude is that of the start, whose upload may still be under way.
+    for step in (-0.0002, 0.0002):
         # Wait for each position. The page needs two, and a busy browser reports only the last.
         async with phone.page.expect_response(position_at(lon + step)):
             await phone.move(lon + step, lat)
