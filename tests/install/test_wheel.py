@@ -158,7 +158,7 @@ def test_the_installed_wheel_plans_a_walk(wheel: Path, provider: Provider, tmp_p
             assert httpx.get(f"{url}/walk").is_success
             assert httpx.get(f"{url}/web/0/vendor/maplibre-gl/maplibre-gl.mjs").text == "1.0.0"
             assert "has not downloaded the viewer" in httpx.get(f"{url}/docs").text
-            assert "Run the platform" in httpx.get(f"{url}/manual/").text
+            assert "App developer" in httpx.get(f"{url}/manual/").text
         finally:
             api.kill()
 
