@@ -66,7 +66,7 @@ def named_by_the_manual() -> set[str]:
     [
         (handed_out, {"/watch#", "/alert#", "/contact#", "/rpc/safe_routes"}),
         (called_by_pages, {"/rpc/alert_by_link", "/rpc/accept_contact"}),
-        (named_by_the_manual, {"/rpc/safe_routes", "/.well-known/jwks.json", "/auth/codes"}),
+        (named_by_the_manual, {"/rpc/safe_routes", "/.well-known/jwks.json", "/rpc/raise_sos"}),
     ],
 )
 def test_every_url_exists(town: Town, collect, known: set[str]) -> None:
