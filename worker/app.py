@@ -48,6 +48,7 @@ class Queue:
 _MESSAGES = ("worker.jobs.tasks", "worker.jobs.replies", "worker.jobs.offers")
 _SHORT = (
     "worker.jobs.housekeeping",
+    "worker.jobs.archiving",
     "worker.jobs.self_test",
     "worker.jobs.concern_mail",
     "worker.analyses.writing",

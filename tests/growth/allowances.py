@@ -66,6 +66,7 @@ SCHEDULED = {
     "maintain": ["saferoute partitions maintain"],
     # These two use only Redis.
     "spread_masters": [],
+    "archive_wal": [],
     "rewrite_redis_files": [],
     # A backup copies the database's files, and so grows with them.
     "backup": [],

@@ -55,6 +55,7 @@ ENTRIES = {
     # Run every hour, because each city has its own night.
     "refresh_feeds": _entry("refresh_feeds", "bulk", crontab(minute=50), 3600),
     "refresh_analytics": _entry("refresh_analytics", "bulk", crontab(hour=2, minute=20), 12 * 3600),
+    "archive_wal": _entry("archive_wal", "default", schedule(timedelta(seconds=30)), 30),
     # The backup is scheduled after `maintain`, which creates new partitions and retires expired
     # ones.
     "backup": _entry("backup", "bulk", crontab(hour=4, minute=40), 12 * 3600),

@@ -34,7 +34,7 @@ def start_primary(profile: Profile) -> None:
     with step(f"Primary on 127.0.0.1:{node.server.port}"):
         was_down = supervisor.start_process(node.name)
         try:
-            _finish_start(profile, node)
+            supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
         except psycopg.OperationalError:
             if not was_down:
                 raise
@@ -42,7 +42,7 @@ def start_primary(profile: Profile) -> None:
             supervisor.stop_process(node.name)
             passwords.set_offline(node.server, passwords.configured())
             supervisor.start_process(node.name)
-            _finish_start(profile, node)
+            supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
 
 
 def start_standby(profile: Profile, node: Node) -> None:
@@ -186,7 +186,7 @@ def restart(profile: Profile, node: Node) -> None:
             connection.execute("checkpoint")
         profile.supervisor.stop_process(node.name)
         profile.supervisor.start_process(node.name)
-        _finish_start(profile, node)
+        profile.supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
 
 
 def configure_redis(profile: Profile) -> None:
@@ -199,17 +199,6 @@ def configure_redis(profile: Profile) -> None:
         has_changed = node.configure(password)
         if profile.supervisor.process(node.name).runs and not node.apply(password) and has_changed:
             profile.supervisor.stop_process(node.name)
-
-
-def _finish_start(profile: Profile, node: Node) -> None:
-    """Wait until a server answers, and wake its checkpointer with a reload.
-
-    After a clean start, PostgreSQL's checkpointer can sleep for a whole checkpoint_timeout. It
-    ignores archive_timeout meanwhile, so a quiet server's first 15 minutes would not be backed up.
-    """
-    profile.supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
-    with suppress(OperatorError):  # A failed reload must not keep the platform down.
-        node.server.reload()
 
 
 def _admin(node: Node) -> str:
