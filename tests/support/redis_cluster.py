@@ -128,6 +128,21 @@ class TestCluster:
             process.send_signal(signal.SIGCONT)
             self.wait_until_whole()
 
+    @contextmanager
+    def without_failover(self) -> Iterator[None]:
+        """Keep the replicas from taking over for the duration of the block."""
+
+        def forbid(answer: str) -> None:
+            for node in self.nodes:
+                with node.connect(self.password) as client:
+                    client.config_set("cluster-replica-no-failover", answer)
+
+        forbid("yes")
+        try:
+            yield
+        finally:
+            forbid("no")
+
 
 def start_cluster(
     folder: Path, identity: Identity | None = None, dead_ms: int = DEAD_MS

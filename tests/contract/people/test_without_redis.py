@@ -45,7 +45,7 @@ def test_without_redis_sign_in_fails_but_access_tokens_work(
 ) -> None:
     tokens = person.sign_up()
     key = f"sessions:{{{tokens['user_id']}}}"
-    with redis_cluster.stopped(redis_cluster.master_of(key)):
+    with redis_cluster.without_failover(), redis_cluster.stopped(redis_cluster.master_of(key)):
         refused = [
             person.sign_in(),
             person.refresh(tokens["refresh_token"]),
