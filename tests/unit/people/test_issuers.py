@@ -1,6 +1,10 @@
 """A token from an external issuer proves the caller's identity there, and grants nothing else."""
 
+import asyncio
 import json
+import re
+import subprocess
+import sys
 import time
 import uuid
 from collections.abc import Iterator
@@ -17,6 +21,7 @@ from api.callers.tokens import Tokens
 from api.shared.caller import Caller
 from api.shared.errors import RequestError
 from common.settings import Settings
+from common.system.paths import REPOSITORY
 from tests.support.http_server import respond, serve_http
 
 KEY = ec.generate_private_key(ec.SECP256R1())
@@ -213,6 +218,14 @@ def test_conflicting_settings_for_one_issuer_or_an_empty_audience_are_rejected()
         tokens_of(entry, {**entry, "jwks_url": "https://b.example/keys"})
     with pytest.raises(ValueError, match="audience"):
         tokens_of({**entry, "audience": []})
+
+
+async def test_the_manual_calculates_the_id_that_an_erasure_needs(provider, tokens) -> None:
+    page = (REPOSITORY / "docs/how-to/erase-or-export-a-person.md").read_text()
+    program = re.search("python3 -c '(.*)'", page)[1]
+    program = program.replace("ISSUER", f"{provider.url}/a").replace("SUB", "anna")
+    printed = await asyncio.to_thread(subprocess.check_output, [sys.executable, "-c", program])
+    assert printed.decode().strip() == (await tokens.caller(signed(claims(provider)))).user_id
 
 
 async def test_googles_issuer_with_and_without_https_gives_the_same_user_id(provider) -> None:
