@@ -1,4 +1,4 @@
-# One image for every program: docs/how-to/run-it-on-one-machine.md
+# One image for every program: docs/how-to/run-it-on-one-machine.md#run-it-in-a-container
 ARG BASE=docker.io/library/debian:bookworm-slim
 FROM $BASE
 

@@ -25,7 +25,7 @@ class FullNodes(NodeFaults):
         if limit and used >= _FULL * limit and memory.get("maxmemory_policy") == "noeviction":
             sentence = (
                 f"Redis at {node} is full ({limit / 2**20:.0f} MB), so people cannot sign in. "
-                "Raise its maxmemory: see docs/how-to/tune-the-servers.md."
+                "Raise its maxmemory: see docs/how-to/tune-the-servers.md#redis-is-full."
             )
             if node not in self._sentences:
                 _log.error("[redis.full] %s", sentence)

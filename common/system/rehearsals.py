@@ -53,7 +53,7 @@ class Rehearsals:
             self._obstacle = outcome
             logger.info(
                 "[rehearsal.skipped] Cannot rehearse an SOS because of %s. The first one on each "
-                "connection will be slower. See docs/how-to/scale-out.md.",
+                "connection will be slower. See docs/how-to/scale-out.md#warm-connections.",
                 outcome,
             )
         self._due_at[connection] = time.monotonic() + _REPEAT_S

@@ -145,7 +145,7 @@ def check_disk(folder: Path, settings: Path, name: str) -> None:
         return
     logger.error(
         "[disk.nearly_full] Only %d MB are left on PostgreSQL's disk. Free some space: see "
-        "docs/how-to/troubleshoot.md.",
+        "docs/how-to/troubleshoot.md#the-disk-is-nearly-full.",
         left // 2**20,
     )
     try:

@@ -132,13 +132,13 @@ groups:
         expr: saferoute_check_state{subject="disks"} == 2
         labels: {severity: page}
         annotations:
-          summary: A disk is 90 % full. See docs/how-to/troubleshoot.md.
+          summary: A disk is 90 % full. See docs/how-to/troubleshoot.md#the-disk-is-nearly-full.
       - alert: SafeRouteDiskFilling
         expr: saferoute_check_state{subject="disks"} == 1
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: A disk is 80 % full. See docs/how-to/troubleshoot.md.
+          summary: A disk is 80 % full. See docs/how-to/troubleshoot.md#the-disk-is-nearly-full.
       - alert: SafeRouteProviderFailing
         expr: max by (subject) (saferoute_check_state{subject=~"SMS|calls|e-mail|push|app push|ntfy|Telegram|providers file"}) == 2
         for: 3m
@@ -169,7 +169,7 @@ groups:
           or min(probe_ssl_earliest_cert_expiry{job="saferoute-public"}) - time() < 28 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: A certificate expires within a month. Run `saferoute check`, and see docs/how-to/watch-the-alarm.md.
+          summary: A certificate expires within a month. Run `saferoute check`, and see docs/how-to/watch-the-alarm.md#certificates.
       - alert: SafeRouteCounterRunningOut
         expr: max by (subject) (saferoute_check_state{subject=~"transaction ids|sequences"}) > 0
         for: 5m
@@ -243,7 +243,7 @@ groups:
         expr: max(saferoute_dead_letters) > 0
         labels: {severity: ticket}
         annotations:
-          summary: Messages about alerts were given up. See docs/how-to/look-after-alerts.md.
+          summary: Messages about alerts were given up. See docs/how-to/look-after-alerts.md#dead-letters-messages-that-were-given-up.
       - alert: SafeRouteCodesLate
         expr: max(saferoute_messages_oldest_seconds) > 60
         for: 5m

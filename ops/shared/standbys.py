@@ -41,5 +41,6 @@ def await_crimes(connection: psycopg.Connection) -> None:
         raise OperatorError(
             "the change is stored, but these standbys still show the crimes as before: "
             f"{', '.join(behind)}. End the long transactions there, as "
-            "docs/how-to/connect-with-psql.md describes, and watch `saferoute replicas status`"
+            "docs/how-to/connect-with-psql.md#long-reads describes, and watch "
+            "`saferoute replicas status`"
         )

@@ -89,6 +89,22 @@ def test_a_moved_page_redirects_on_any_web_server() -> None:
     assert "url=../how-to/upgrade.html" in (manual.SITE / "how-to/roll.html").read_text()
 
 
+def test_the_steps_of_a_reader_lead_to_each_other(site: httpx.Client) -> None:
+    way = ["architecture.html"]
+    while link := re.search('<a rel="next" href="(.*?)"', html(site, way[-1])):
+        way.append(urljoin(way[-1], link[1]))
+    names = [Path(page).stem for page in way[1:]]
+    assert names == ["decisions", "CONTRIBUTING", "add-an-endpoint", "change-a-rule"]
+
+
+def test_messages_for_operators_name_existing_sections(plain: httpx.Client) -> None:
+    folders = ("common", "deploy", "ops", "sql", "web/console", "worker")
+    search = ["grep", "-rhoIE", r"how-to/[a-z-]+(\.md)?#[a-z0-9_-]+", *folders]
+    for address in set(subprocess.check_output(search, cwd=REPOSITORY, text=True).split()):
+        page, anchor = address.split("#")
+        assert f'id="{anchor}"' in html(plain, page), address
+
+
 def test_an_address_like_no_page_leads_to_the_front_page(plain: httpx.Client) -> None:
     answer = plain.get('<a href="x">' * 300, headers=BROWSER)
     assert (answer.status_code, re.findall('href="(.*?)"', answer.text)) == (404, ["/manual/"])

@@ -50,7 +50,7 @@ function crimeTile(allCities) {
     isCurrent ? "" : "yellow",
     figure(ages.length ? age(Math.max(...ages)) : "None"),
     lines.length > FEW_CITIES ? folded(lines) : lines,
-    isCurrent ? null : make("a", { href: manual("how-to/add-a-city") }, "Import crime data"),
+    isCurrent ? null : make("a", { href: manual("how-to/import-crimes") }, "Import crime data"),
   );
 }
 

@@ -44,6 +44,6 @@ export function redisConcern({ is_up: isUp, nodes }) {
     title: "Redis",
     state: isUp ? (says.length ? "yellow" : "green") : "red",
     says: isUp ? says : ["A master cannot be reached, so people may be unable to sign in.", ...says],
-    manual: "how-to/look-after-replicas",
+    manual: "how-to/look-after-replicas#redis-cluster",
   };
 }

@@ -2,6 +2,7 @@
 
 import posixpath
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from markdown_it.tree import SyntaxTreeNode
@@ -27,10 +28,8 @@ def entries() -> Iterator[Entry]:
             reader, topic = _words(node) if node.tag == "h2" else "Start", ""
         elif node.type == "tr":
             topic = _words(node.children[0])
-        elif node.type == "link":
-            name, _, anchor = str(node.attrs["href"]).partition("#")
-            if name.endswith(".md"):
-                yield Entry(reader, topic, posixpath.normpath(f"docs/{name}"), anchor, _words(node))
+        elif node.type == "link" and (entry := _entry(reader, topic, node)).page.endswith(".md"):
+            yield entry
 
 
 def navigation() -> list[Any]:
@@ -51,9 +50,24 @@ def navigation() -> list[Any]:
     return tabs
 
 
+def next_steps() -> dict[str, Entry]:
+    """Return the step that follows each page in the front page's numbered lists."""
+    following: dict[str, Entry] = {}
+    for heading, steps in pairwise(SyntaxTreeNode(manual.parse(manual.FRONT_PAGE)).children):
+        if steps.type == "ordered_list":
+            way = [_entry(_words(heading), "", n) for n in steps.walk() if n.type == "link"]
+            following |= {step.page: after for step, after in pairwise(way)}
+    return following
+
+
 def staged_name(address: str) -> str:
     """Return the name of the Markdown file from which Zensical makes the page at an address."""
     return address.removesuffix(".html") + ".md"
+
+
+def _entry(reader: str, topic: str, link: SyntaxTreeNode) -> Entry:
+    name, _, anchor = str(link.attrs["href"]).partition("#")
+    return Entry(reader, topic, posixpath.normpath(f"docs/{name}"), anchor, _words(link))
 
 
 def _words(node: SyntaxTreeNode) -> str:

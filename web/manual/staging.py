@@ -12,7 +12,7 @@ from markdown_it.tree import SyntaxTreeNode
 
 from common import manual
 from common.system.paths import FILES
-from web.manual.navigation import entries, staged_name
+from web.manual.navigation import entries, next_steps, staged_name
 
 _UNSEARCHED = (manual.FRONT_PAGE, manual.CONTENTS, "CHANGELOG.md", "bench/")
 """These pages mention every subject, and would hide the page that explains it."""
@@ -28,6 +28,7 @@ class Stage:
         self._sources = manual.sources()
         self._pages = {name: manual.parse(name) for name in self._sources if name.endswith(".md")}
         self._entries = list(entries())
+        self._next_steps = next_steps()
         self._broken: list[str] = []
 
     def write(self) -> list[str]:
@@ -50,6 +51,10 @@ class Stage:
         tokens = self._pages[page]
         manual.relink(page, tokens, lambda path, anchor: self._locate(page, path, anchor))
         blocks = [self._block(page, node) for node in SyntaxTreeNode(tokens).children]
+        if step := self._next_steps.get(page):
+            target = "../" * manual.address(page).count("/") + manual.address(step.page)
+            link = f'<a rel="next" href="{target}">{step.words}</a>'
+            blocks.append(f"<hr>\n\n<p data-pagefind-ignore>{step.reader}, next step: {link}</p>")
         words = (text for e in self._entries if e.page == page for text in (e.topic, e.words))
         settings = {
             "title": manual.title(tokens),

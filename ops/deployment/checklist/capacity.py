@@ -55,7 +55,7 @@ def redis_memory(values: Settings) -> Verdicts:
         return
     share, limit, name = max(fills)
     text = f"{name} uses {min(share, 1):.0%} of its {limit / 2**20:,.0f} MB"
-    remedy = "raise its limit (docs/how-to/tune-the-servers.md)"
+    remedy = "raise its limit (docs/how-to/tune-the-servers.md#redis-is-full)"
     if share >= _REDIS_PROBLEM:
         yield "problem", f"Redis is full, which stops every sign-in. {text}: {remedy}"
     elif share >= _REDIS_WARNING:
@@ -106,7 +106,7 @@ def disks(values: Settings) -> Verdicts:
             yield "ok", text
         else:
             level: Level = "problem" if share >= _DISK_PROBLEM else "warning"
-            yield level, f"{text}: make room (docs/how-to/troubleshoot.md)"
+            yield level, f"{text}: make room (docs/how-to/troubleshoot.md#the-disk-is-nearly-full)"
 
 
 def _database_folders(root: Path, pattern: str) -> list[Path]:

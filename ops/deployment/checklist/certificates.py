@@ -46,7 +46,7 @@ def judge(name: str, end: datetime, warning_days: int = RENEW_DAYS) -> Finding:
     if days >= warning_days:
         return Finding("certificate", "ok", f"{name} is valid until {when}")
     fate = f"expired on {end:%Y-%m-%d}" if days < 0 else f"expires on {when}"
-    text = f"{name} {fate}: renew it (docs/how-to/watch-the-alarm.md)"
+    text = f"{name} {fate}: renew it (docs/how-to/watch-the-alarm.md#certificates)"
     return Finding("certificate", "problem" if days < _PROBLEM_DAYS else "warning", text)
 
 

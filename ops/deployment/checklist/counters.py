@@ -31,7 +31,7 @@ def counters(_: Settings) -> Iterator[Finding]:
             text = f"{name} cannot be read: grant select on it to saferoute_owner"
         else:
             pace = "" if days is None else f", and the rest lasts {days:,} days at this pace"
-            remedy = f"{_REMEDIES[kind]}: see docs/how-to/watch-the-alarm.md"
+            remedy = f"{_REMEDIES[kind]}: see docs/how-to/watch-the-alarm.md#renew-what-runs-out"
             text = f"{name}: {percent} % are used{pace}. {remedy}"
         yield Finding(kind, "problem" if state == "red" else "warning", text)
     for kind in sorted(_REMEDIES.keys() - {row[0] for row in rows}):

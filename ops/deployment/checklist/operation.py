@@ -175,7 +175,7 @@ def sender_limits(values: Settings) -> Verdicts:
             return  # The check of the schema asks for the migration.
         query = "select channel, provider, per_second from core.senders where is_limited"
         rates = {(channel, provider): rate for channel, provider, rate in connection.execute(query)}
-    manual = "docs/how-to/message-providers.md"
+    manual = "docs/how-to/message-providers.md#state-the-limits-of-your-senders"
     for channel, provider in sorted(known | rates.keys()):
         name = f"{provider} ({channel})"
         if (channel, provider) not in known:

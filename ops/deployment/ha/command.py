@@ -89,7 +89,7 @@ def render(
     if found.inventory.tls and (issued := identities.make(found.inventory, found.issued)):
         typer.echo(
             f"New certificates: {', '.join(issued)}. Programs that already run must load them: see "
-            "docs/how-to/watch-the-alarm.md"
+            "docs/how-to/watch-the-alarm.md#certificates"
         )
     operator = replace(there, etc=found.state)
     files.write(files.render(found.inventory, None, operator, passwords, found.issued))

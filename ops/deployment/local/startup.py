@@ -229,7 +229,9 @@ def _start_redis(profile: Profile) -> None:
         try:
             redis_cluster.wait_until_whole(profile.redis, password)
         except OperatorError as error:
-            raise OperatorError(f"{error} See docs/how-to/look-after-replicas.md.") from error
+            raise OperatorError(
+                f"{error} See docs/how-to/look-after-replicas.md#redis-cluster."
+            ) from error
 
 
 def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
