@@ -14,6 +14,7 @@ import typer
 from psycopg.rows import dict_row
 
 from common.redis.client import RedisGoneError
+from ops.database.backups import beside
 from ops.database.partitions import adoption
 from ops.people import deletions, erasure, sessions
 from ops.people.export import export as write_export
@@ -124,6 +125,7 @@ def erase(
         )
     for table, remedy in unregistered.items():
         typer.echo(f"The erasure does not reach your table {table}: {remedy}.", err=True)
+    _warn_of_restores()
     if dry_run:
         with upkeep.connect() as connection:
             console.show(erasure.count(connection, user_id), as_json)
@@ -248,6 +250,21 @@ def _user_id(text: str) -> UUID:
         "expected a user id (a UUID): find it with `saferoute users find ADDRESS`; nothing was "
         "changed"
     )
+
+
+def _warn_of_restores() -> None:
+    """Name the unencrypted copies of the database that restores have left on this machine."""
+    for is_kept, what, removal in (
+        (beside.find(), "the copy beside the database", beside.DISCARD),
+        (
+            beside.has_old_data(),
+            "the data from before a restore",
+            "saferoute restore --discard-old",
+        ),
+    ):
+        if is_kept:
+            advice = f"Finish your repairs, and then run `{removal}`."
+            typer.echo(f"The erasure does not reach {what}. {advice}", err=True)
 
 
 def _person_of(copy: dict[str, Any]) -> UUID:

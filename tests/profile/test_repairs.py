@@ -167,6 +167,7 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
             (sos,) = admin.execute("select api.raise_sos()").fetchone()
     erased = saferoute("users", "erase", person, "--yes", **stack.environment)
     assert erased.returncode == 0, erased.stderr
+    assert "does not reach" not in erased.stderr
 
     with stack.connect("admin", "primary") as admin:
         admin.execute("drop table core.contacts cascade")
@@ -196,6 +197,8 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
         # the restore.
         receipts = "select count(*) from core.erasures where finished_at > %s"
         assert admin.execute(receipts, [moment]).fetchone() == (2,)
+    erased_again = saferoute("users", "erase", person, "--yes", **stack.environment)
+    assert "restore --discard-old" in erased_again.stderr
     assert saferoute("restore", "--discard-old", "--yes", **stack.environment).returncode == 0
     assert not list(servers.glob("primary.before-*"))
 

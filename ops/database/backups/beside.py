@@ -88,11 +88,23 @@ class Copy:
 def find(servers: Path | None = None) -> Copy | None:
     """Return the copy in this folder, by default beside this machine's database."""
     try:
-        servers = servers or Repository(settings().backup_config or _HOSTS_CONFIG).data.parent
+        servers = servers or _servers()
         noted = json.loads((servers / f"{_NAME}.json").read_text())
     except (OperatorError, OSError):
         return None
     return Copy(Server(servers / _NAME, noted["port"]), noted["moment"])
+
+
+def has_old_data() -> bool:
+    """Return whether this machine still keeps the data that a restore has set aside."""
+    try:
+        return any(_servers().glob("primary.before-*"))
+    except (OperatorError, OSError):
+        return False
+
+
+def _servers() -> Path:
+    return Repository(settings().backup_config or _HOSTS_CONFIG).data.parent
 
 
 def running() -> Copy:

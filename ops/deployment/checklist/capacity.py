@@ -151,11 +151,11 @@ def backups(values: Settings) -> Verdicts:
     health = backup_health.read(pgbackrest.open_repository())
     level: Level = "problem" if health.state == "red" else "warning"
     yield from ((level, sentence) for sentence in health.problems)
-    profile = own_profile()
-    if profile and any(profile.servers.glob("primary.before-*")):
+    if beside.has_old_data():
         text = "the data from before a restore are still kept, and erasures do not reach them"
         advice = "settle any refused rows, and then run `saferoute restore --discard-old`"
         yield "warning", f"{text}: {advice}"
+    profile = own_profile()
     if profile and profile.destination.url == "local":
         yield (
             "problem",
