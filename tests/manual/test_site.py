@@ -105,6 +105,6 @@ async def test_a_transcript_cannot_be_copied_with_one_click(page: Page) -> None:
         page.locator("pre", has_text="rpc/raise_sos").get_by_role("button")
     ).to_be_visible()
     await page.goto("how-to/back-up-and-restore", wait_until="networkidle")
-    transcript = page.locator("pre", has_text="--discard-old")
+    transcript = page.locator("pre", has_text="only shows the plan")
     await transcript.hover()
     await expect(transcript.get_by_role("button")).to_have_count(0)
