@@ -11,6 +11,8 @@ _FIRST, _COUNT = 20_000, 10_000
 
 It lies below the kernel's ephemeral range, so that no outgoing connection takes one of them.
 """
+_DEFAULT_BUS_PORTS = range(26379, 26385)
+"""A local profile gives these ports to its Redis nodes, and refuses them for any other program."""
 _reservations = ExitStack()
 """The UDP sockets that reserve the allocated port numbers until this process ends. Other test
 processes fail to bind the same UDP port and skip it, even if the TCP server has not started yet.
@@ -26,7 +28,7 @@ def free_port(in_a_row: int = 1, again_after: int = 0) -> int:
         first = _FIRST + secrets.randbelow(_COUNT - in_a_row - again_after)
         with ExitStack() as taken:
             if all(
-                is_free(port) and _try_reserve(port, taken)
+                port not in _DEFAULT_BUS_PORTS and is_free(port) and _try_reserve(port, taken)
                 for start in {first, first + again_after}
                 for port in range(start, start + in_a_row)
             ):
