@@ -254,17 +254,12 @@ def _user_id(text: str) -> UUID:
 
 def _warn_of_restores() -> None:
     """Name the unencrypted copies of the database that restores have left on this machine."""
-    for is_kept, what, removal in (
-        (beside.find(), "the copy beside the database", beside.DISCARD),
-        (
-            beside.has_old_data(),
-            "the data from before a restore",
-            "saferoute restore --discard-old",
-        ),
-    ):
-        if is_kept:
-            advice = f"Finish your repairs, and then run `{removal}`."
-            typer.echo(f"The erasure does not reach {what}. {advice}", err=True)
+    warning = "The erasure does not reach {}. Finish your repairs, and then run `{}`."
+    if beside.find():
+        typer.echo(warning.format("the copy beside the database", beside.DISCARD), err=True)
+    if beside.has_old_data():
+        removal = "saferoute restore --discard-old"
+        typer.echo(warning.format("the data from before a restore", removal), err=True)
 
 
 def _person_of(copy: dict[str, Any]) -> UUID:

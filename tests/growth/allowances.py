@@ -66,8 +66,9 @@ SCHEDULED = {
     "maintain": ["saferoute partitions maintain"],
     # These two use only Redis.
     "spread_masters": [],
-    "archive_wal": [],
     "rewrite_redis_files": [],
+    # This reads no table.
+    "archive_wal": [],
     # A backup copies the database's files, and so grows with them.
     "backup": [],
 }
