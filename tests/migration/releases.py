@@ -42,6 +42,8 @@ RELEASES = {
     "from ops.loading.streets.command import load",
     "e823ca4": "from ops.database.schema.sources import install; "
     "from ops.loading.streets.command import load",
+    "66827cb": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 NEEDS_RESTART = "9f1e343"

@@ -51,6 +51,12 @@ OPERATORS_OWN = {
     "a8386df.dump": ("core.rate_limits", "core.site"),
     "42625d8.dump": ("core.site",),
     "e823ca4.dump": ("core.site",),
+    "66827cb.dump": (
+        "core.analytics_settings",
+        "core.site",
+        "core.tag_limits",
+        "core.tag_meanings",
+    ),
 }
 """Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
 EARLIER_RULE = '(alert_positions,"Positions sent during an alert",,"until the alert ends",,f,f)'
@@ -97,6 +103,9 @@ def test_a_migrated_release_equals_a_new_installation(
         connection.execute("select core.choose_retention(%s)", [days])
         found |= {"schema": schema_text(connection, "--create"), "roles": roles(connection)}
         assert drift.differences(connection) == []
+        if upgrade.name == "66827cb.dump":
+            # pg_dump omits the triggers on part_config, and maintenance creates them again.
+            connection.execute("select core.guard_part_config()")
         usual = "select automatic_maintenance, core.is_part_config_guarded()"
         assert set(connection.execute(f"{usual} from partman.part_config")) == {("on", True)}
         assert connection.execute(SYNONYMS).fetchall() == from_sources.execute(WORDS).fetchall()
