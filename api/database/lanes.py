@@ -5,6 +5,8 @@ alerts and sessions go first.
 import asyncio
 import time
 from collections import deque
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 
 from api.shared.errors import RequestError, unavailable
 from api.shared.metrics import POOL_WAITS
@@ -31,13 +33,13 @@ class Lanes:
     served.
     """
 
-    def __init__(self, size: int) -> None:
-        """Manage a pool of `size` connections. `size` must be at least two, because one connection
-        is reserved for priority calls.
+    def __init__(self, size: int, ordinary: int | None = None) -> None:
+        """Manage a pool of at least two connections. Ordinary calls may take `ordinary` of them,
+        by default all that are not RESERVED.
         """
         self._free = size
         # The number of connections that ordinary calls may still take.
-        self._ordinary = size - max(1, size // RESERVED)
+        self._ordinary = ordinary or size - max(1, size // RESERVED)
         self._longest = size * LONGEST
         self._waiting: list[deque[asyncio.Future[None]]] = [deque(), deque()]
         self._began: dict[asyncio.Future[None], float] = {}
@@ -106,6 +108,16 @@ class Lanes:
             if lane and self.enter(rank != _OTHERS):
                 lane.popleft().set_result(None)
                 return
+
+    @asynccontextmanager
+    async def turn(self) -> AsyncIterator[None]:
+        """Hold an ordinary call's place for the duration of the block."""
+        if not self.enter(False):
+            await self.wait(False)
+        try:
+            yield
+        finally:
+            self.leave(False)
 
     def turn_away(self, error: Exception) -> None:
         """Fail all waiting calls with this error."""

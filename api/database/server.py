@@ -76,6 +76,7 @@ class Server:
         self._moved = moved
         self._changed = changed
         self.lanes = Lanes(self._size)
+        self.uploads = Lanes(self._size, self._size // 2)
         # Behind a pooler, priority calls have their own pool, and so the second of these stacks.
         self._idle: tuple[list[asyncpg.Connection], ...] = ([], [])
         self._opened: dict[asyncpg.Connection, float] = {}
@@ -113,7 +114,7 @@ class Server:
             size=self._size,
             open=len(self._opened),
             busy=self.busy - waiting,
-            waiting=waiting,
+            waiting=waiting + self.uploads.waiting,
         )
 
     async def look(self) -> None:
@@ -124,11 +125,12 @@ class Server:
         except UNREACHABLE as error:
             self._monitor.cut()
             self._mark_gone()
-            # If the poll timed out, abort the calls that are running on this server. A primary gets
-            # a second chance: its calls are aborted only if the next poll times out too, because an
-            # aborted write may give its caller a 503.
+            # If the poll timed out, abort the running calls, which a frozen or cut-off server would
+            # never answer. A primary gets a second chance: its calls are aborted only if the next
+            # poll times out too, because an aborted write may give its caller a 503.
             if isinstance(error, TimeoutError) and before != "primary":
-                self._abort_calls()
+                for connection in self._opened:
+                    connection.terminate()
             self._log_if_refused(error)
             return
         self.position, self.seen_at = seen.position, time.monotonic()
@@ -347,15 +349,6 @@ class Server:
         if warning.server_source_function == _SYNC_WAIT:
             self._not_on_standbys.add(connection)
 
-    def _abort_calls(self) -> None:
-        """Abort all running calls by terminating their connections.
-
-        This is for a server that is frozen or cut off from the network, and so would never answer
-        them.
-        """
-        for connection in self._opened:
-            connection.terminate()
-
     def _drop(self, connection: asyncpg.Connection) -> None:
         self._opened.pop(connection, None)
         self._not_on_standbys.discard(connection)
@@ -381,7 +374,8 @@ class Server:
         if self.state != state:
             self.state, self.lag_s = state, 0.0
             self._nudged.set()
-            self.lanes.turn_away(ServerGoneError())
+            for queue in (self.lanes, self.uploads):
+                queue.turn_away(ServerGoneError())
             for idle in self._idle:
                 while idle:
                     self._drop(idle.pop())

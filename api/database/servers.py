@@ -161,6 +161,7 @@ class Servers:
         *,
         is_priority: bool = False,
         is_repeatable: bool = False,
+        is_upload: bool = False,
     ) -> list[asyncpg.Record]:
         """Run a statement on the primary and return its rows. See `read` for the arguments.
 
@@ -168,6 +169,9 @@ class Servers:
         retried once if its outcome is unknown, and once after a deadlock. Any other statement
         raises 503 at once if there is no primary or the connection is lost. In the second case it
         may still have committed.
+
+        Uploads of positions queue for half of the pool. They keep their connections while they wait
+        for a standby, and would otherwise leave none for check-ins, and only one for all alarms.
         """
         began = time.monotonic()
         runs, deadlocks, ran_at = 0, 0, began
@@ -175,7 +179,8 @@ class Servers:
             primary = self._primary
             if primary is not None:
                 try:
-                    return await primary.run(statement, arguments, timeout, is_priority)
+                    async with primary.uploads.turn() if is_upload else contextlib.nullcontext():
+                        return await primary.run(statement, arguments, timeout, is_priority)
                 except ServerGoneError:
                     runs += 1
                 except asyncpg.DeadlockDetectedError:

@@ -202,6 +202,7 @@ class Dispatcher:
                     timeout,
                     is_priority=is_priority,
                     is_repeatable=call.reads or call.key is not None or call.endpoint.is_repeatable,
+                    is_upload=call.endpoint.endpoint_class == "ingest",
                 )
         except asyncpg.PostgresError as error:
             raise self._catalogue.refusal(error, is_known=caller.is_known) from None

@@ -65,7 +65,7 @@ class GroupCommit:
         try:
             # A retry is safe: points that were already stored count as duplicates.
             [[answers, publications]] = await self._servers.write(
-                _STORE, arguments, calls[0].timeout, is_repeatable=True
+                _STORE, arguments, calls[0].timeout, is_repeatable=True, is_upload=True
             )
         except asyncpg.PostgresError:
             # The error may concern only one of the calls. Return None for all of them, so that each

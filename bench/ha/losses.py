@@ -1,7 +1,9 @@
 """Check that failovers lose no acknowledged write, and that two servers never both write."""
 
 import time
+from collections import Counter
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from itertools import cycle, islice
 
@@ -11,13 +13,15 @@ from bench.ha.runs import Figure, Run
 from bench.report import Result
 from ops.deployment.ha.cluster import is_whole
 from ops.deployment.ha.inventory import POSTGRES_PORT, Host
+from tests.ha import checker
+from tests.ha.ledger import ledger_of
 from tests.ha.scene import Load, Scene
 from tests.support.waiting import wait_for
 
 IN_A_RUN = 5
 """Failovers in one run, under continuous load. Each begins with a healthy cluster."""
 RUNS = 4
-POINTS = ("points", "points lost")
+_LOSSES = {"lost", "positions lost", "two primaries"}
 _STALLED_S = 2.0
 _WHOLE_S = 120.0
 
@@ -64,17 +68,34 @@ def run(scene: Scene, what: str) -> Run:
     strikes = STRIKES[what]
     # Continue the cycle of faults where the previous run stopped.
     begin = len(runs.of(what)) * IN_A_RUN
-    with scene.load(what) as load:
-        for strike in islice(cycle(strikes), begin, begin + IN_A_RUN):
-            wait_for(lambda: is_whole(scene.cluster), "PostgreSQL whole", _WHOLE_S)
-            # Make sure that writes are being acknowledged right before the fault.
-            load.goes_on()
-            primary = scene.faults.primary()
-            load.struck = time.monotonic()
-            strike(scene, load, primary)
-    figures = scene.measured[-1].figures
-    counts = {"sos": figures.sos, "points": figures.points, "points lost": figures.points_lost}
-    return Run(what, IN_A_RUN, {}, counts)
+    made, failovers = Run(what), 0
+    try:
+        with scene.load(what) as load:
+            for strike in islice(cycle(strikes), begin, begin + IN_A_RUN):
+                wait_for(lambda: is_whole(scene.cluster), "PostgreSQL whole", _WHOLE_S)
+                # Make sure that writes are being acknowledged right before the fault.
+                load.goes_on()
+                primary = scene.faults.primary()
+                load.struck = time.monotonic()
+                strike(scene, load, primary)
+                failovers += 1
+    except runs.FAILURES as error:
+        if not failovers:
+            raise
+        made = runs.failed(what, error)
+        scene.wait_until_whole()
+    return _with_losses(replace(made, failovers=failovers), scene, load)
+
+
+def _with_losses(made: Run, scene: Scene, load: Load) -> Run:
+    """Add what was acknowledged and lost. A run that ended early must not hide its losses."""
+    with scene.primary() as db:
+        history, ledger = load.history(), ledger_of(db)
+    found = checker.figures(history, ledger)
+    counts = {"sos": found.sos, "points": found.points, "points lost": found.points_lost}
+    rules = (each.rule for each in checker.violations(history, ledger))
+    losses = Counter(rule for rule in rules if rule in _LOSSES)
+    return replace(made, counts=counts, broken=made.broken | losses)
 
 
 def results() -> list[Figure]:
@@ -94,8 +115,7 @@ def results() -> list[Figure]:
 
     of_stalled = sum(run.failovers for run in made if run.what == "replication stalled")
     of_partitions = sum(run.failovers for run in made if run.what == "partition")
-    others = {rule for run in made for rule in run.broken} - {"lost", "two primaries"}
-    points, gone = (sum(run.counts.get(name, 0) for run in made) for name in POINTS)
+    others = {rule for run in made for rule in run.broken} - _LOSSES
     return [
         figure("failovers", sum(run.failovers for run in made), ">= 50"),
         figure("failovers with replication stalled", of_stalled, ">= 20"),
@@ -104,7 +124,6 @@ def results() -> list[Figure]:
         violations("acknowledged calls for help or journeys lost", {"lost"}),
         violations("writes of an old primary", {"two primaries"}),
         violations("other rules of the checker broken", others),
-        figure("positions lost of a million acknowledged", gone / max(points, 1) * 1e6),
         *_of_newest_commit([run for run in made if run.what in STRIKES]),
     ]
 
@@ -118,6 +137,8 @@ def _of_newest_commit(made: list[Run]) -> list[Figure]:
         ("failovers", sum(run.failovers for run in newest), None),
         ("calls for help acknowledged", sum(run.counts.get("sos", 0) for run in newest), None),
         ("calls for help or journeys lost", sum(r.broken.get("lost", 0) for r in newest), "<= 0"),
+        ("positions acknowledged", sum(run.counts.get("points", 0) for run in newest), None),
+        ("positions lost", sum(run.counts.get("points lost", 0) for run in newest), "<= 0"),
     )
     origin = runs.origin_of(newest)
     return [

@@ -5,7 +5,6 @@ resumes where it stopped.
 """
 
 import argparse
-import re
 import signal
 import sys
 from collections.abc import Callable, Sequence
@@ -13,8 +12,6 @@ from dataclasses import replace
 from itertools import repeat
 from pathlib import Path
 
-import httpx
-import psycopg
 from rich.progress import Progress
 
 from bench.ha import losses, outages, runs
@@ -23,12 +20,10 @@ from bench.ha.platform import platform
 from bench.ha.runs import Figure, Run
 from bench.ha.scale import scale
 from bench.report import entries_of, origin, recorded, save, show
-from ops.shared.errors import OperatorError
 from tests.ha.scene import Scene
 
 PARTS = ("scale", "gateway", "outages", "loss", "variants")
 HERE = Path(__file__).parent
-_FAILED = (AssertionError, OperatorError, psycopg.Error, httpx.HTTPError)
 
 
 def main() -> None:
@@ -86,16 +81,9 @@ def attempt(scene: Scene, what: str) -> Run:
     before = len(scene.measured)
     try:
         return make(scene, what)
-    except _FAILED as error:
+    except runs.FAILURES as error:
         scene.wait_until_whole()
-        why = str(error)
-        print(f"{what}: {why}")
-        rules = re.findall(r"(?m)^([a-z ]+): (\d+)$", why)
-        broken = {rule: int(number) for rule, number in rules} or {"did not end": 1}
-        failed = Run(what, 0, broken=broken, why=why[:4000])
-        if len(scene.measured) == before:
-            return failed
-        return replace(failed, failovers=losses.IN_A_RUN if what in losses.STRIKES else 1)
+        return replace(runs.failed(what, error), failovers=len(scene.measured) - before)
 
 
 def record(measured: dict[str, list[Figure]]) -> None:

@@ -2,16 +2,22 @@
 
 import json
 import os
+import re
 import time
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
+import httpx
+import psycopg
+
 from bench.report import Result, origin
 from ops.plan.origin import machine
+from ops.shared.errors import OperatorError
 
 FILE = Path(__file__).parent / "runs.jsonl"
+FAILURES = (AssertionError, OperatorError, psycopg.Error, httpx.HTTPError)
 Figure = tuple[Result, dict[str, Any]]
 """A result, and the commit, machine and date on which it was measured."""
 
@@ -39,6 +45,15 @@ class Run:
     at: float = 0
     origin: dict[str, Any] = field(default_factory=dict)
     """The commit, machine and date of the run."""
+
+
+def failed(what: str, error: Exception) -> Run:
+    """Print the error that ended a run, and return the run with the rules that it broke."""
+    why = str(error)
+    print(f"{what}: {why}")
+    rules = re.findall(r"(?m)^([a-z ]+): (\d+)$", why)
+    broken = {rule: int(number) for rule, number in rules} or {"did not end": 1}
+    return Run(what, 0, broken=broken, why=why[:4000])
 
 
 def known() -> list[Run]:

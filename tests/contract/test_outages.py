@@ -1,6 +1,5 @@
 """Tests in-flight and new API requests while the primary or the standby is unavailable."""
 
-import json
 import re
 import signal
 import time
@@ -171,19 +170,13 @@ def test_without_a_primary_a_waiting_write_gets_503_at_the_time_limit(pair: Pair
 
 def test_an_unreplicated_write_is_not_acknowledged(lasting_pair: Pair) -> None:
     """PostgreSQL reports success, with a warning, if the wait for a standby is cancelled."""
-    pair, alert_id, person, walk = lasting_pair, uuid.uuid4(), str(uuid.uuid4()), Walk()
+    pair, alert_id, person = lasting_pair, uuid.uuid4(), str(uuid.uuid4())
     with superuser(pair, pair.primary) as database, callers(pair) as people:
-        start(database, [walk])
         set_standbys(database, "absent")
         try:
             cut_short = people.post("write_note", {"value": 3})
             helped = people.help(alert_id, person)
             eventually(lambda: len(waiting_for(database, "SyncRep")) == 2)
-            # Positions are still accepted, because their commit does not wait for a standby.
-            body = walk.body(json.dumps([point()]))
-            stored = people.client.post("/rpc/record_points", content=body, headers=walk.headers)
-            assert stored.json()["accepted"] == 1
-
             for pid in waiting_for(database, "SyncRep"):
                 database.execute("select pg_cancel_backend(%s)", [pid])
             assert_error(cut_short.result(), 503, "PGRST000")

@@ -17,6 +17,16 @@ def test_a_consistency_token_covers_its_write(db):
         assert db.execute(IS_FLUSHED, written).fetchone() == (True,)
 
 
+@pytest.mark.parametrize(
+    "upload", ["record_points_together('{}', '[]')", "route_reports('{}', '{}', '{}', '[]')"]
+)
+@pytest.mark.parametrize(("default", "used"), [("off", "local"), ("on", "on")])
+def test_a_group_of_uploads_commits_like_a_call(db, upload, default, used):
+    db.execute(f"set synchronous_commit = {default}")
+    db.execute(f"select core.{upload}")
+    assert db.execute("show synchronous_commit").fetchone() == (used,)
+
+
 @pytest.mark.usefixtures("environment")
 @pytest.mark.parametrize(("default", "used"), [("off", "local"), ("remote_apply", "remote_apply")])
 def test_the_position_that_a_command_waits_for_covers_its_write(db, default, used):

@@ -5,6 +5,7 @@ the ledger of the surviving primary:
 
 - `lost`: every acknowledged SOS or ordinary write is in the ledger. A rejected or unanswered
   one may be there or not.
+- `positions lost`: so is every acknowledged position.
 - `untold`: every acknowledged alert has deliveries, and all of them were made.
 - `told twice`: no inbox has the same alert raised twice, and no watcher sees an entry twice or
   out of order.
@@ -19,9 +20,6 @@ the ledger of the surviving primary:
 - `unheard`: every SOS is answered within a minute (the clients' PATIENCE_S).
 - `stale`: a read with a write's token shows that write and the same client's earlier ones.
 - `broken chain`: the hash chains of the alerts' events are intact.
-
-Positions are committed on the primary only, so a failover may lose acknowledged ones. Their number
-is reported but is not a violation.
 """
 
 from collections import defaultdict
@@ -109,6 +107,12 @@ def _lost(history: History, ledger: Ledger) -> Iterator[str]:
         for call in history.acknowledged(kind):
             if call.key not in keys:
                 yield str(call)
+
+
+def _positions_lost(history: History, ledger: Ledger) -> Iterator[str]:
+    for call in history.acknowledged("points"):
+        if call.key not in ledger.points:
+            yield str(call)
 
 
 def _untold(history: History, ledger: Ledger) -> Iterator[str]:
@@ -201,6 +205,7 @@ def _shown(history: History) -> dict[str, list[int]]:
 
 _RULES: dict[str, Callable[[History, Ledger], Iterator[str]]] = {
     "lost": _lost,
+    "positions lost": _positions_lost,
     "untold": _untold,
     "told twice": _told_twice,
     "not shown": _not_shown,

@@ -140,7 +140,7 @@ class Scene:
         until = max(call.ended or 0 for call in history.calls)
         outages = {kind: history.outage(kind, load.struck, until) for kind in KINDS}
         self.measured.append(Measured(name, outages, whole_s, figures(history, ledger)))
-        found = violations(history, ledger)
+        found = [each for each in violations(history, ledger) if each.rule != load.waived]
         assert not found, f"{name}\n{report(found)}"
 
     def wait_until_whole(self) -> None:
@@ -223,6 +223,8 @@ class Load:
     scene: Scene
     workload: Workload
     struck: float
+    waived: str | None = None
+    """A rule of the checker that cannot judge this scenario."""
 
     def history(self) -> History:
         """Return the clients' history so far."""

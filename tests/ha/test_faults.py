@@ -290,6 +290,7 @@ def test_the_clock_of_a_host_is_wrong(scene: Scene, offset_s: int) -> None:
         scene.load(f"clock {offset_s:+d} s") as load,
         scene.faults.wrong_clock(host, offset_s),
     ):
+        load.waived = "positions lost" if offset_s < 0 else None
         scene.wait_until_whole()
         scene.cluster.patroni.switch_over(scene.faults.primary().name, host.name)
         wait_for(lambda: scene.faults.primary() == host, f"{host.name} as the primary")

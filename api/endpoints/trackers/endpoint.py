@@ -11,6 +11,7 @@ from hashlib import sha256
 
 import asyncpg
 import orjson
+from starlette.background import BackgroundTask
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Receive, Scope
@@ -109,9 +110,8 @@ class Track:
         if len(report.points) > _MOST_POINTS:
             raise self._catalogue.contents.error("SR017")
         if report.is_sos:
-            answer = await self._sos(_digest(report.key), report, call)
-        else:
-            answer = await self._positions(_digest(report.key), report, call, client)
+            return await self._sos(_digest(report.key), report, call)
+        answer = await self._positions(_digest(report.key), report, call, client)
         return response(200, [JSON, PRIVATE, NOSNIFF], answer)
 
     async def _body(self, receive: Receive, call: Call) -> bytes:
@@ -121,23 +121,26 @@ class Track:
             # An interrupted upload (SR035) is common on a phone, so ask the app to send it again.
             raise _retryable(refusal) if refusal.code == "SR035" else refusal from None
 
-    async def _sos(self, digest: bytes, report: Report, call: Call) -> bytes:
-        """Raise the alert, then send the walker a confirmation and store the message's positions.
-        No rate limit applies to an SOS.
-        """
+    async def _sos(self, digest: bytes, report: Report, call: Call) -> Response:
+        """Raise the alert, which stores its position too. No rate limit applies to an SOS."""
         # Count this request as `raise_sos` in the metrics, so that a failure pages the operator.
         call.function = "raise_sos"
         trace = call.trace if b"traceparent" in call.headers else None
         alert = await self._reports.raise_sos(digest, report, trace)
         if alert is None:
             raise self._invalid_key()
-        # Ignore errors from here on. The alert is already stored with its position, so the app must
-        # not be told that the SOS failed.
+        answer = response(200, [JSON, PRIVATE, NOSNIFF], _NO_COMMANDS)
+        answer.background = BackgroundTask(self._after_sos, digest, report, call, alert)
+        return answer
+
+    async def _after_sos(self, digest: bytes, report: Report, call: Call, alert: str) -> None:
+        """Send the walker a confirmation, and add the position to the walk. Both follow the
+        response, because they may have to wait for other uploads.
+        """
         with contextlib.suppress(RequestError, asyncpg.PostgresError):
             await self._reports.confirm_sos(digest, alert)
         with contextlib.suppress(RequestError, asyncpg.PostgresError):
             await self._reports.record(digest, report, call.trace)
-        return _NO_COMMANDS
 
     async def _positions(self, digest: bytes, report: Report, call: Call, client: str) -> bytes:
         self._overload.check(_CLASS)

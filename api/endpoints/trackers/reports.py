@@ -138,7 +138,7 @@ class Reports:
         digests, formats, are_unreadable, points = zip(*messages, strict=True)
         arguments = digests, formats, are_unreadable, f"[{b','.join(points).decode()}]"
         [[*columns, publications]] = await self._servers.write(
-            statement, arguments, _TIMEOUT, is_repeatable=True
+            statement, arguments, _TIMEOUT, is_repeatable=True, is_upload=True
         )
         if publications is not None:
             self._publications.publish_all(publications)

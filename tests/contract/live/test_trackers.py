@@ -180,7 +180,7 @@ def test_a_repeated_sos_without_a_walk_raises_only_one_alert(name, town, walker,
     assert friend.next()["type"] == "alert"
     assert walker.alerts() == [(None, fix.lon)]
     confirmations = "select template from core.outbound_messages where user_id = %(person)s"
-    assert walker.rows(confirmations) == [("sos_received",)]
+    eventually(lambda: walker.rows(confirmations) == [("sos_received",)])
     assert walker.stored() == []
 
 
@@ -200,7 +200,7 @@ def test_positions_are_rate_limited_and_an_sos_is_not(town, walker, client):
         town.database.execute(limit, [1_000_000])
         eventually(lambda: client.post(**apps.owntracks(walker.key, walk[0])).status_code == 200)
     assert walker.alerts() == [(journey_id, walk[2].lon)]
-    assert walker.stored() == [walk[0], walk[2]]
+    eventually(lambda: walker.stored() == [walk[0], walk[2]])
 
 
 @pytest.mark.parametrize("name", APPS)

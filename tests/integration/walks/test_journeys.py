@@ -4,7 +4,6 @@ import csv
 import datetime
 import gzip
 import itertools
-import threading
 import uuid
 from collections.abc import Iterator
 from typing import Any
@@ -13,12 +12,10 @@ import psycopg
 import pytest
 from geographiclib.geodesic import Geodesic
 
-from tests.support.postgres import Primary
 from tests.support.queries import authenticate
 from tests.support.shared import shared
 from tests.support.threads import run_together
 from tests.support.traces import WALKS, Position, fixes_of, point
-from tests.support.waiting import PATIENCE_S
 from tests.support.walks import record
 
 WALKER = "00000000-0000-4000-8000-000000000001"
@@ -179,31 +176,3 @@ def test_concurrent_starts_create_one_journey(walker: psycopg.Connection) -> Non
     run_together([begin] * 8)
     assert len(answers) == 8
     assert all(answer == answers[0] for answer in answers)
-
-
-def test_positions_do_not_wait_for_an_absent_standby(
-    walker: psycopg.Connection, primary: Primary
-) -> None:
-    journey_id = start(walker, (13.40, 52.50))
-    with psycopg.connect(primary.conninfo("postgres"), autocommit=True) as admin:
-
-        def wait_for(names: str) -> None:
-            admin.execute(f"alter system set synchronous_standby_names = '{names}'")
-            admin.execute("select pg_reload_conf()")
-
-        wait_for("absent")
-        answers: list[Any] = []
-        thread = threading.Thread(
-            target=lambda: answers.append(record(walker, journey_id, [point(NOW, (13.4, 52.5))]))
-        )
-        try:
-            while not admin.execute(
-                "select current_setting('synchronous_standby_names') = 'absent'"
-            ).fetchone()[0]:
-                pass
-            thread.start()
-            thread.join(PATIENCE_S)
-            assert answers, "the commit waits for the standby"
-        finally:
-            wait_for("")
-            thread.join()

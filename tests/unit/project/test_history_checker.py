@@ -129,11 +129,11 @@ def test_a_broken_hash_chain_of_alert_events_is_found() -> None:
     assert broken(history(), ledger(broken_chains=1)) == ["broken chain"]
 
 
-def test_lost_positions_and_unanswered_reads_are_counted_but_are_not_violations() -> None:
+def test_lost_positions_are_violations_and_unanswered_reads_are_only_counted() -> None:
     tries = [Call("browse", "b1", 12 + n, 12.5 + n, REFUSED, status=503) for n in range(2)]
     more = [replace(POINT, key="p2"), *tries]
     stated = figures(history(*more), ledger())
-    assert violations(history(*more), ledger()) == []
+    assert broken(history(*more), ledger()) == ["positions lost"]
     assert (stated.points, stated.points_lost) == (2, 1)
     assert (stated.reads, stated.reads_unanswered, stated.reads_tried_again) == (2, 1, 2)
 

@@ -24,9 +24,6 @@ declare
     v_live core.journey_points;
     v_quarantined json := '[]';
 begin
-    -- Commit without waiting for a standby, because positions do not need that guarantee. A SET clause on the function
-    -- would not work, because its effect ends before the commit.
-    perform set_config('synchronous_commit', 'local', true);
     v_points := core.count_points(p_points);
     if not core.is_place(st_x(v_journey.origin), st_y(v_journey.origin)) then
         v_journey := core.adopt_origin(v_journey, p_points);

@@ -20,13 +20,11 @@ begin
     if not has_function_privilege('authenticated', 'api.record_points(uuid, json)', 'execute') then
         return array_fill(null::text, array[cardinality(p_user_ids)]);
     end if;
-    perform
-        -- Commit without waiting for a standby, because positions do not need that guarantee. A SET clause on the
-        -- function would not work, because its effect ends before the commit.
-        set_config('synchronous_commit', 'local', true),
-        -- Limit lock waits, so that a lock on one user's rows cannot delay all the calls. After a timeout, the API
-        -- retries each call separately through api.record_points.
-        set_config('lock_timeout', '500ms', true);
+    -- As in core.call, a DBA's default must not let the commit return before it is on disk.
+    perform set_config('synchronous_commit', 'local', true) where current_setting('synchronous_commit') = 'off';
+    -- Limit lock waits, so that a lock on one user's rows cannot delay all the calls. After a timeout, the API retries
+    -- each call separately through api.record_points.
+    perform set_config('lock_timeout', '500ms', true);
     -- Take each user's upload lock, which blocks an erasure, before reading the journeys. Do not wait for it: skip
     -- users who are being erased.
     select array_agg(case when pg_try_advisory_xact_lock_shared(core.uploads_key(u.user_id)) then u.user_id end order by u.nth)

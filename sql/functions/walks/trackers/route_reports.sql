@@ -8,9 +8,8 @@ as $$
 declare
     v_followed json;
 begin
-    -- Commit without waiting for a standby, because neither positions nor a tracker's last-heard time need that
-    -- guarantee.
-    perform set_config('synchronous_commit', 'local', true);
+    -- As in core.call, a DBA's default must not let the commit return before it is on disk.
+    perform set_config('synchronous_commit', 'local', true) where current_setting('synchronous_commit') = 'off';
     with reports as materialized (
         select
             r.nth, r.format, t.tracker_id, t.user_id, p.newest_at,
@@ -89,6 +88,8 @@ begin
     from reports as r;
     if v_followed is not null then
         perform core.add_alert_positions(f.user_id, f.points, f.until) from json_to_recordset(v_followed) as f (user_id uuid, points json, until timestamptz);
+        -- A repeated message may write nothing. Like a retry in core.call, it must wait for the standbys all the same.
+        perform pg_logical_emit_message(true, 'saferoute', '');
     end if;
 end
 $$;

@@ -69,7 +69,7 @@ select results_eq(
     $$select speed_mps, accuracy_m, battery_pct from core.journey_points where recorded_at < now() - interval '210 seconds'$$,
     $$values (1.5::real, -1::real, null::real)$$, 'an impossible battery level is stored as null, but a negative accuracy is kept because it marks an invalid GPS fix'
 );
-select is(current_setting('synchronous_commit'), 'local', 'the commit of positions does not wait for a standby');
+select is(current_setting('synchronous_commit'), 'on', 'the commit of positions waits for a standby');
 
 -- Phones that give times in whole seconds can send several positions with the same time.
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
