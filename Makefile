@@ -132,7 +132,7 @@ test-all: TIER :=
 test test-all test-rest:
 	@deploy/local/packages.sh test
 	@$(MAKE) -s venv
-	$(BIN)/pytest $(TIER) --numprocesses $(or $(PROCESSES),3) --dist loadgroup --no-loadscope-reorder \
+	$(BIN)/pytest $(TIER) --numprocesses $(or $(PROCESSES),3) --dist $(or $(DIST),loadgroup) --no-loadscope-reorder \
 		-o faulthandler_timeout=600 -o faulthandler_exit_on_timeout=true
 
 test-servers: ## run the tests that kill, stop or promote servers, have a time limit, or need WebKit (root, idle machine)

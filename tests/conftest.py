@@ -74,7 +74,9 @@ gc.set_threshold(20_000)
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
-        "--tier", choices=("first", "second"), help="run the tests of `make test`, or the others"
+        "--tier",
+        choices=tiers.TIERS,
+        help="run the tests of `make test` (first), or the others (second: browser and rest)",
     )
     parser.addoption("--domain", choices=domains.DOMAINS, help="run the tests of one domain")
 

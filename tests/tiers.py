@@ -59,16 +59,23 @@ FIRST = {
 }
 """The first tier, by subject. Each entry is the beginning of a test's id below `tests/`."""
 _PREFIXES = tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries)
+TIERS = ("first", "second", "browser", "rest")
+"""The second tier consists of the last two, which are parts of `.ci/run`."""
 _left_out: dict[str, int] = {}
+
+
+def _tiers_of(item: pytest.Item) -> tuple[str, ...]:
+    if item.nodeid.startswith(_PREFIXES):
+        return ("first",)
+    return "second", "browser" if {"browser", "page"} & set(item.fixturenames) else "rest"
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if (tier := config.getoption("tier")) is None:
         return
-    first = [item for item in items if item.nodeid.startswith(_PREFIXES)]
-    second = [item for item in items if not item.nodeid.startswith(_PREFIXES)]
-    items[:], others = (first, second) if tier == "first" else (second, first)
+    others = [item for item in items if tier not in _tiers_of(item)]
+    items[:] = [item for item in items if tier in _tiers_of(item)]
     config.hook.pytest_deselected(items=others)
     if tier == "first":
         _left_out.update(Counter(item.nodeid.split("/")[1] for item in others).most_common())

@@ -12,6 +12,12 @@ permissions:
 
 jobs:
   checks:
+    strategy:
+      fail-fast: false
+      matrix:
+        script: >-
+          ${{ fromJSON(github.event_name == 'schedule' && '["nightly"]'
+          || '["run lint", "run test", "run browser", "run rest"]') }}
     runs-on: ubuntu-latest
     container:
       # This is Debian 12 with git, without which the checkout would have no history.
@@ -25,7 +31,4 @@ jobs:
           persist-credentials: false
       # The runner's user owns the checkout, and the container's root reads its history.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - if: github.event_name != 'schedule'
-        run: .ci/run
-      - if: github.event_name == 'schedule'
-        run: .ci/nightly
+      - run: .ci/${{ matrix.script }}
