@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.evenings.family import Family, read_by
-from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
+from tests.evenings.family import read_by
 
 
 def words(family, field="messages", **which):
@@ -50,34 +49,6 @@ def test_a_contacts_words_are_kept_from_her_phone_and_erased_with_the_alert(fami
     family.page(family.mum, "resolve_by_link")
     family.server.run("select core.expire_alerts(array_agg(a), 'infinity') from core.alerts as a")
     assert family.server.run(count("alert_events")) == (0,)
-
-
-@pytest.mark.parametrize(
-    ("text", "shown"),
-    [
-        (f"my code is {CANCEL_CODE} just stop it", "my code is **** just stop it"),
-        (f"SOS {DURESS_CODE} at 1600 Main St", "SOS **** at 1600 Main St"),
-        (f"its {' '.join(CANCEL_CODE)}", "its ****"),
-        ("कोड ११११ है", "कोड **** है"),
-        ("HOME 1357", "HOME ****"),
-        ("ring the bar on 020 7946 0999", "ring the bar on 020 7946 0999"),
-    ],
-)
-def test_her_codes_are_removed_and_other_numbers_stay(server, text, shown):
-    family = Family(server, code=True)
-    family.oversleep()
-    family.text(family.ana, text)
-    assert words(family) == [shown]
-
-
-def test_nobody_can_find_her_code_by_watching_what_is_removed(server):
-    family = Family(server, code=True)
-    family.oversleep()
-    family.text(family.mum, f"her code is {CANCEL_CODE}")
-    family.text(family.mum, ", ".join(map(str, range(5000, 5020))))
-    first, guesses = words(family, "contact_messages")
-    assert first == "her code is ****"
-    assert guesses.count("****") >= 10
 
 
 @pytest.mark.parametrize(

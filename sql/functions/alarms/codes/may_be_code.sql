@@ -11,10 +11,7 @@ begin
     where s.user_id = p_user_id and s.code_salt is not null
         and (s.compared_on = now()::date and s.compared_numbers >= 8) is not true
     returning s.* into v_settings;
-    if not found then
-        return exists (select from core.alert_settings as s where s.user_id = p_user_id and s.code_salt is not null);
-    end if;
-    return (core.alert_code_digest(v_settings.code_salt, p_digits) in (
+    return found and (core.alert_code_digest(v_settings.code_salt, p_digits) in (
         v_settings.cancel_code_digest, v_settings.duress_code_digest,
         v_settings.kept_cancel_digest, v_settings.kept_duress_digest
     )) is true;
@@ -22,7 +19,7 @@ end
 $$;
 
 comment on function ops.may_be_code(uuid, text) is
-'Returns whether a number in a text may be one of a locked walker''s codes. After eight numbers in a day, every '
-'number may be, so that nobody can find a code by watching what is hidden. It is SECURITY DEFINER because replies run '
-'as a role that may not check codes.';
+'Returns whether a number in a locked walker''s text is one of her codes. After eight numbers in a day it returns '
+'false, so that whoever holds her phone cannot find a code by watching what is hidden. It is SECURITY DEFINER because '
+'replies run as a role that may not check codes.';
 grant execute on function ops.may_be_code(uuid, text) to saferoute_tasks;

@@ -26,7 +26,7 @@ begin
     from core.match_reply(p_channel, p_from, v_text, coalesce(p_at, clock_timestamp())) with ordinality as m;
     v_best := v_reply.questions[1];
     v_is_ambiguous := v_reply.people > 1 and v_reply.matters and not v_reply.is_for_all;
-    v_text := coalesce(left(core.without_codes(v_text, p_from, v_reply.user_ids), 1000), '');
+    v_text := coalesce(left(core.without_codes(v_text, p_from, (v_reply.own).user_id, v_reply.user_ids), 1000), '');
 
     -- Whatever else they answer, her words may be bad news about herself. An SOS carries them itself.
     if v_reply.events[1] = 'sos' and not v_is_ambiguous then

@@ -3,6 +3,9 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    -- This is one of our links, even if it is cut short, or a whole token. A map's link may have long words too.
+    v_private_link constant text := '(https?://\S*)?/(alert|check-in|watch|contact|safety)(\?home)?#[\w-]{20,}'
+        '|(https?://\S*#|(?<![^\s("“#]))[\w-]{43}(?![\w-])';
     v_quote text[];
     v_start integer;
     v_notice_at integer;
@@ -14,8 +17,10 @@ begin
     loop
         if exists (select from core.emergency_phrases as e where strpos(v_quote[2], e.phrase) > 0) or exists (
             select from core.message_templates as t
-            where t.channel = 'sms'
-                and left(v_quote[2], 12) in (left(t.body, 12), left(split_part(t.body, ': ', 2), 12))
+            cross join substring(t.body from '^[^{.]{9,30}\.?') as b (beginning)
+            where t.channel = 'sms' and starts_with(v_quote[2], b.beginning)
+                -- Somebody may have said the same words, unless they are our name or the phone has cut them off.
+                and (b.beginning like '%: ' or v_quote[1] ~ '(…|\.\.\.)\W*$')
         ) then
             p_text := replace(p_text, v_quote[1], '“…”');
         end if;
@@ -31,9 +36,7 @@ begin
         p_text := left(p_text, v_start - 1) || regexp_replace(substr(p_text, v_notice_at), '^[^.\u0964\n]*.?', '…');
     end loop;
 
-    return btrim(regexp_replace(
-        p_text, '(https?://\S*)?(#[\w-]{20,}|(?<![\w-])[\w-]{43}(?![\w-]))', '…', 'g'
-    ), e' \t\r\n');
+    return btrim(regexp_replace(p_text, v_private_link, '…', 'g'), e' \t\r\n');
 end
 $$;
 
