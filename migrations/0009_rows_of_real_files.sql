@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:8aca90779c5fb398b62a1197a51835c0846bb428eed28218bfe94c74c71e0e94
 -- What these columns say of cities that are there.
 -- also applied as sha256:a252db87d335fcfb78829396a98d7bacac8082049de16a6755349811d98df4f0
 

@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:cb22db4ab4f7596f7d6f2bbfa6276d9784cff4cb8b11e8e746f0a388fd1f1c69
 -- Validate the widened checks here, where readers and writers do not wait for it.
 
 alter table core.alerts validate constraint alerts_cause_check;

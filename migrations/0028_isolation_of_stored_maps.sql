@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:e8996fadcfefe72ee17f703250d7903029e120394cc63dcbb4666d1237425dd1
 -- Rate the maps that are stored, from their streets alone, and take the rim off the areas that crime files cover.
 -- Imports and refreshes of the risk wait until this commits. Walks are found meanwhile.
 

@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:1015254739a33db12ef18331596249ec248698095523bae9aed35cb8c015d6c6
 -- Stored opening hours become unknown until the map is imported again, unless the tag has only weekdays with times.
 -- Earlier releases read other tags as open at times when they are not.
 

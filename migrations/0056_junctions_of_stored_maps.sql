@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:c11d24579ad6f18f53f6ae877e3d2ca842b9096e9b57605e7772ee2f64c93511
 -- Fill core.road_junctions for the stored maps. Imports wait until this commits. Walks are found meanwhile.
 
 select pg_advisory_xact_lock(hashtext('saferoute import'));

@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:f585ea756b3cbc06d4bc26dc4b3754031495b5b56a486b023744f6237e3749fc
 -- Fill core.overview_lines for the stored maps. Imports wait until this commits.
 
 select pg_advisory_xact_lock(hashtext('saferoute import'));

@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:978ff5c2e05bcd66c07ae8a2f92a7570272155eefac7541c70b5f3cbf2b67694
 -- Record the decisions that were made before core.decisions existed, so that a restore to such a time honours them.
 
 do $$

@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:a3a1409fd202ef66f275e757ac370e9dc44cbaaf01d0d91f97d041192067b956
 -- Feeds from the catalogue get its corrections, unless an operator has changed them.
 update core.feeds set time_zone = 'America/New_York' where time_zone is null and url like 'https://data.boston.gov/%b973d8cb-eeb2-4e7e-99da-c92938efc9c0%';
 update core.feeds set time_zone = 'America/Denver' where time_zone is null and url like '%/ODC_CRIME_OFFENSES_P/FeatureServer/324';

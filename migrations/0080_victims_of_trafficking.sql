@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:f1c81af7db95a8dc7aa4f493ea84b9f5ab59e5ae93014296e0569ff009cfb6be
 -- Trafficking was stored as "other", and so shown with its exact place and time.
 select pg_advisory_xact_lock(hashtext('saferoute import'));
 

@@ -1,4 +1,5 @@
--- migration: data
+-- migration: data slow
+-- also applied as sha256:c00031880ef0fbd7eea63ed33a90f0b819c65b123ea08d5d9ee378b6f69a57b7
 -- Queries now have ASCII digits, and one word for the number of a Japanese neighbourhood. Index the cities with such
 -- names again, or those names would no longer be found. Searches read the old entries meanwhile.
 

@@ -139,7 +139,7 @@ def test_schema_files_have_unique_numbers() -> None:
     assert len({path.name[:3] for path in paths}) == len(paths)
 
 
-def test_an_error_in_one_sql_file_rolls_back_the_other_changes(checkout: Checkout) -> None:
+def test_an_error_in_one_sql_file_rolls_back_the_other_files(checkout: Checkout) -> None:
     checkout.add("colour", "alter table core.cities add colour text;")
     checkout.write(
         "functions/rate.sql", RATE.format(type="integer").replace("length", "7 * length")
@@ -147,8 +147,11 @@ def test_an_error_in_one_sql_file_rolls_back_the_other_changes(checkout: Checkou
     checkout.write("schema/930_rates.sql", "create or replace view core.rates as\nselect wide;\n")
     assert 'sql/schema/930_rates.sql line 2: column "wide" does not exist' in checkout.refused()
     assert checkout.query("select core.rate('ab')") == [(2,)]
-    columns = "select attname from pg_attribute where attrelid = 'core.cities'::regclass"
-    assert ("colour",) not in checkout.query(columns)
+    assert checkout.query("select max(number) from core.migrations") == [(2,)]
+    # The column has been committed, and adding it again would fail.
+    checkout.write("schema/930_rates.sql", RATES.format(more=", colour"))
+    assert checkout.migrate() == ["0003_colour", "2 files of sql/"]
+    assert checkout.run().stdout == "There is nothing to apply.\n"
 
 
 def test_a_new_column_without_a_migration_is_refused_and_named_in_the_error(

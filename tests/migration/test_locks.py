@@ -25,7 +25,7 @@ def test_calls_wait_for_the_rows_of_alarms_but_not_for_maps_or_crimes() -> None:
 def test_no_migration_changes_rows_after_locking_a_table() -> None:
     """Slow changes to rows belong in a deferred `data` migration.
 
-    All `pre` migrations share one transaction, so a slow one would keep readers waiting for the
+    The `pre` migrations may share one transaction, so a slow one would keep readers waiting for the
     locks that earlier migrations in that transaction took.
     """
     groups = [[each] for each in known() if each.phase != "pre"]

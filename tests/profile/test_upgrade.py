@@ -5,88 +5,22 @@ Every kind of link that the release can read is polled throughout.
 The server is a public one with its own settings file, so it needs no system user and no unit.
 `tests/machines/test_one_server.py` covers those. The first test upgrades the previous release. The
 others run in order on one server, whose release is so old that PostgreSQL must restart.
-
-In one upgrade from 1.1.0 on two busy cores, none of 966 calls failed, and the slowest waited 5.4 s.
 """
 
 import os
-import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
-from uuid import uuid4
 
 import pytest
 
-from ops.servers.supervision import Supervisor
 from tests.migration.releases import NEEDS_RESTART, PREVIOUS
-from tests.support import named_town
-from tests.support.links import add_links
-from tests.support.stack import Stack, four_ports
-from tests.support.upgrading import LINKS, TRAFFIC, Call, calls, check_out, failed, polling, summary
-from tests.support.waiting import wait_for
+from tests.support.released_server import Server, serving
+from tests.support.upgrading import LINKS, failed, summary
 
 pytestmark = [pytest.mark.servers, pytest.mark.outside]
 STAKE = "Watched walks: 1."
-CONTACT = """insert into core.contacts
-    (contact_id, user_id, name, from_name, channel, address, language, priority, state)
-    values (gen_random_uuid(), %s, 'Mum', 'Kim', 'sms', '+442079460001', 'en', 1, 'accepted')
-    returning contact_id"""
-IS_ALERTED = "select count(contact_id) from core.alert_deliveries where user_id = %s"
-
-
-@dataclass
-class Server:
-    """A server that runs the code in `clone`, and the log of the calls that it gets."""
-
-    stack: Stack
-    clone: Path
-    log: Path
-
-    def attempt(self, *arguments: object, stdin: int = subprocess.DEVNULL) -> tuple[int, str]:
-        """Run the clone's `saferoute`, and return its exit code and all that it printed."""
-        known = self.stack.environment
-        if (self.stack.folder / "saferoute.env").exists():
-            known = {"SAFEROUTE_ENV_FILE": known["SAFEROUTE_ENV_FILE"]}
-        else:
-            primary = f"127.0.0.1:{self.stack.ports[0]}"
-            known |= dict.fromkeys(
-                ("SAFEROUTE_DATABASE_HOSTS", "SAFEROUTE_ANALYST_ADDRESS"), primary
-            )
-            known["SAFEROUTE_REDIS_HOSTS"] = f"127.0.0.1:{self.stack.redis_ports[0]}"
-        done = subprocess.run(
-            [Path(sys.executable).with_name("saferoute"), *map(str, arguments)],
-            env={**os.environ, **known, "PYTHONPATH": str(self.clone)},
-            stdin=stdin,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            check=False,
-        )
-        return done.returncode, done.stdout
-
-    def run(self, *arguments: object, stdin: int = subprocess.DEVNULL) -> str:
-        code, said = self.attempt(*arguments, stdin=stdin)
-        assert code == 0, said
-        return said
-
-    def ask(self, query: str, *values: object) -> Any:
-        with self.stack.connect("admin", "primary") as admin:
-            return admin.execute(query, values).fetchone()[0]
-
-    def pids(self) -> dict[str, int]:
-        return {each.name: each.pid for each in Supervisor(self.stack.folder).processes()}
-
-    def calls_after(self, moment: float) -> list[Call]:
-        """Wait for 30 further calls, and return all that began after `moment`."""
-        count = len(calls(self.log))
-        wait_for(lambda: len(calls(self.log)) >= count + 30, "further calls", 60)
-        return [call for call in calls(self.log) if call.began > moment]
 
 
 @pytest.fixture(scope="module")
@@ -95,37 +29,6 @@ def folder() -> Iterator[Path]:
     with tempfile.TemporaryDirectory(prefix="saferoute-upgrade-") as name:
         Path(name).chmod(0o755)
         yield Path(name)
-
-
-@contextmanager
-def serving(release: str, folder: Path) -> Iterator[Server]:
-    """Run a release under calls, and then give its clone the files of the working tree."""
-    folder.mkdir()
-    server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
-    check_out(server.clone, release)
-    try:
-        # The self-test calls the public address, so that must be a port of this test's own.
-        public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
-        server.run("stack", "up", *public, "--osm", named_town.write(folder))
-        url, walker = f"http://127.0.0.1:{server.stack.ports[3]}", str(uuid4())
-        tokens = [server.run("token", "--sub", user).strip() for user in (walker, uuid4())]
-        server.ask(CONTACT, walker)
-        command = [sys.executable, TRAFFIC, url, *tokens]
-        with server.log.open("ab") as log, subprocess.Popen(command, stdout=log) as traffic:
-            try:
-                wait_for(lambda: server.ask(IS_ALERTED, walker), "a message to the contact", 60)
-                with server.stack.connect("admin", "primary") as admin:
-                    links = add_links(admin, walker)
-                if release == NEEDS_RESTART:
-                    del links["check_in_links"]  # It cannot read this link without checking in.
-                with polling(url, links, server.log):
-                    assert not failed(server.calls_after(0))
-                    check_out(server.clone, None)
-                    yield server
-            finally:
-                traffic.kill()
-    finally:
-        server.attempt("stack", "clean", "--yes")
 
 
 @pytest.fixture(scope="module")

@@ -22,6 +22,11 @@ from common.settings import settings
 
 _CONNECTIONS = 4
 """Pool size per process. It can be small because no thread holds a connection while it sends."""
+_GATE = b"with gate as (select from tasks.gate) "
+"""Makes a statement wait for a migration before it looks up its function or locks any table.
+
+PostgreSQL locks what an unused WITH query names, but neither runs it nor checks privileges on it.
+"""
 _LOCK = Lock()
 _CONNECTION_ERRORS = (
     psycopg.OperationalError,
@@ -44,8 +49,15 @@ patient = retry(
 
 def call(function: str, *arguments: object) -> Any:
     """Call `tasks.<function>` once and return its result. Raises psycopg.Error."""
+    statement = _statement(function, len(arguments))
     with _connection() as connection:
-        row = connection.execute(_statement(function, len(arguments)), arguments).fetchone()
+        try:
+            row = connection.execute(_GATE + statement, arguments).fetchone()
+        except psycopg.errors.UndefinedTable as error:
+            if error.diag.context:
+                raise
+            # The database has no gate yet, because this process has restarted before a migration.
+            row = connection.execute(statement, arguments).fetchone()
     return None if row is None else row[0]
 
 

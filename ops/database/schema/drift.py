@@ -4,9 +4,9 @@ After the first record, a migration updates only the objects that it changed its
 whole schema again would hide the damage that was done in between.
 """
 
+import json
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 import psycopg
@@ -15,6 +15,8 @@ from ops.database.schema.statements import all_made
 
 SCHEMAS = ("api", "auth", "live", "tasks", "routing", "tiles", "core", "analytics", "ops")
 _SHOWN = 12
+_UNFINISHED = "an unrecorded migration"
+"""The name of a row that says how the schema differed from its record when a migration began."""
 _GENERATED_NAME = re.compile(r"constraint \w+_(pkey|key|fkey|check|excl)\d* ")
 # These settings affect how PostgreSQL prints a definition.
 _SETTINGS = """
@@ -171,25 +173,39 @@ def ensure_record(connection: psycopg.Connection, scripts: Iterable[str]) -> Non
         _write(connection, ours, ours)
 
 
-@contextmanager
-def recording(connection: psycopg.Connection, replaced: Collection[str]) -> Iterator[None]:
-    """Record the changes that the block makes to the schema.
+def begin_recording(connection: psycopg.Connection) -> None:
+    """Store the state with which `finish_recording` compares the schema after a migration.
 
-    `replaced` names the objects that the block defines in full or drops. They are recorded even if
-    nothing changes, because a DBA may have made the same change before.
+    The record is not written in the migration's transaction, because calls would wait for that.
     """
-    if not (recorded := _recorded(connection)):
-        yield
+    if recorded := _recorded(connection):
+        present = _present(connection)
+        odd = {n: present.get(n) for n in recorded | present if recorded.get(n) != present.get(n)}
+        # The row is its own parent, so that earlier releases do not report it as missing.
+        row = _Object(_UNFINISHED, [json.dumps(odd)], None)
+        _write(connection, [_UNFINISHED], {_UNFINISHED: row})
+
+
+def finish_recording(connection: psycopg.Connection, replaced: Collection[str] = ()) -> None:
+    """Record what has changed since `begin_recording`, also in a run that was killed.
+
+    `replaced` names the objects that the migration has defined in full or dropped. They are
+    recorded even if nothing changed, because a DBA may have made the same change before.
+    """
+    query = "select digests[1]::json from core.installed_objects where name = %s"
+    if not _has_table(connection) or not (
+        row := connection.execute(query, [_UNFINISHED]).fetchone()
+    ):
         return
-    before = _present(connection)
-    yield
-    after = _present(connection)
+    recorded, after = _recorded(connection), _present(connection)
+    before = {name: each for name, each in recorded.items() if name not in row[0]}
+    before |= {name: _Object(*each) for name, each in row[0].items() if each}
     changed = {name for name in recorded if before.get(name) != after.get(name)}
     # An index that an interrupted migration left invalid counts as new.
     new = {name for name, each in after.items() if each.is_enabled} - {
         name for name, each in before.items() if each.is_enabled
     }
-    _write(connection, {*changed, *new, *replaced}, after)
+    _write(connection, {*changed, *new, *replaced, _UNFINISHED}, after)
 
 
 def _has_table(connection: psycopg.Connection) -> bool:
@@ -200,7 +216,7 @@ def _recorded(connection: psycopg.Connection) -> dict[str, _Object]:
     if not _has_table(connection):
         return {}
     rows = connection.execute("select name, parent, digests, major from core.installed_objects")
-    return {name: _Object(*rest) for name, *rest in rows.fetchall()}
+    return {name: _Object(*rest) for name, *rest in rows.fetchall() if name != _UNFINISHED}
 
 
 def _present(connection: psycopg.Connection) -> dict[str, _Object]:

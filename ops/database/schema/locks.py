@@ -1,112 +1,72 @@
-"""Take a migration's locks in a way that neither starves it nor breaks the calls that wait.
+"""Takes the gate, together with the locks that some statements will need.
 
-A migration locks one table after another. On a busy platform, some call soon holds a later table
-while it waits for an earlier one, and the migration times out on that later table, in every
-attempt. If all locks are taken at once, new calls queue before they hold any of them.
+The gate is an exclusive lock on core.endpoints. Every RPC call begins with a shared lock on that
+table, in core.call, and so does every task, through the view tasks.gate. They therefore wait before
+they hold anything else. Other sessions, such as the workers of release 1.3, may hold one table
+while they wait for the next. Taking all locks at once leaves them almost no time to get in between.
 """
 
-import threading
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+import re
+from collections.abc import Iterable
 
 import psycopg
 
-from ops.database.schema import sources
-from ops.database.schema.sources import Source
-
-_POLL_S = 0.02
-_CALL = "core.call(text, boolean, text, text, text, text, text, text, json)"
-_GATE = "set local role saferoute_owner; lock table core.endpoints in access exclusive mode;"
-"""Every call of the API begins with a shared lock on this table, in core.call."""
+_BLOCKING = re.compile(
+    r"(?=create|drop|alter|do\b).*?\b(?:(?:create|drop)(?: or replace| constraint| unique)? "
+    r"(?:policy|trigger|view|index)|references |drop table|alter type"
+    r"|alter table (?:if exists )?\S+\s+(?!set \(|validate))",
+    re.DOTALL,
+)
+_LETS_READERS_PASS = re.compile(
+    r"create (?:or replace |constraint |unique )?(?:trigger|index|table)"
+)
+_TARGET = re.compile(r"\b(?:on|table|references|view|index)(?: if exists| only)*\s+(\w+\.\w+)")
 # LOCK TABLE on a view would also lock the tables behind it. Giving a view to its own owner changes
-# nothing, and locks only the view. The locks that were waited for come last.
-_STATEMENTS = """
-select
-    format('set local role %%s; ', x.owner) || case c.relkind
-        when 'v' then format('alter view %%s owner to %%s;', x.name, x.owner)
-        else format('lock table %%s in %%s mode;', x.name, m.words)
-    end,
-    l.granted
-from pg_locks as l
-inner join (
-    values
-    ('AccessExclusiveLock', 'access exclusive'),
-    ('ShareRowExclusiveLock', 'share row exclusive'),
-    ('ShareLock', 'share')
-) as m (mode, words) on l.mode = m.mode
-inner join pg_class as c on c.oid = coalesce(pg_partition_root(l.relation), l.relation)
-cross join lateral (
-    values (format('%%s.%%I', c.relnamespace::regnamespace, c.relname), c.relowner::regrole::text)
-) as x (name, owner)
-where l.pid = %s and c.relkind in ('r', 'p', 'v') and x.owner like 'saferoute%%'
-order by l.granted desc
+# nothing, and locks only the view. After the gate come the views, as in a query. Otherwise the
+# order is random, so that a session with the opposite order cannot defeat every attempt.
+_LOCKS = """
+select format('set local role %%s; ', c.relowner::regrole) || case c.relkind
+    when 'v' then format('alter view %%s owner to %%s;', c.oid::regclass, c.relowner::regrole)
+    else format('lock table only %%s in %%s mode;', c.oid::regclass, min(n.mode))
+end
+from unnest(%s::text[], %s::text[]) as n (name, mode)
+left join pg_index as i on i.indexrelid = to_regclass(n.name)
+inner join pg_class as c on c.oid = coalesce(i.indrelid, to_regclass(n.name))
+where c.relkind in ('r', 'p', 'v') and c.relowner::regrole::text like 'saferoute%%'
+group by c.oid, c.relkind, c.relowner
+order by array_position(array['tasks.gate', 'core.endpoints'], c.oid::regclass::text),
+    c.relkind = 'v' desc, random()
 """
 
 
-class NeededLocks:
-    """The locks that earlier attempts of one transaction held or waited for."""
+def is_blocking(statement: str) -> bool:
+    """Return whether the statement may take a lock that keeps others from reading or writing."""
+    return _BLOCKING.match(statement) is not None
 
-    def __init__(self, connection: psycopg.Connection, outdated: Sequence[Source]) -> None:
-        """`outdated` are the files of `sql/` that the transaction runs after changing tables."""
-        self._connection = connection
-        self._gate: list[str] = []
-        self._statements: list[str] = []
-        if outdated:
-            self._hold_calls(outdated)
 
-    def _hold_calls(self, outdated: Sequence[Source]) -> None:
-        """Make calls of the API wait at their start while the transaction runs.
+def take(connection: psycopg.Connection, statements: Iterable[str]) -> None:
+    """Take the gate, and lock the tables and views that these statements change.
 
-        An earlier release's core.call does not wait, so its new version is installed beforehand.
-        """
-        connection = self._connection
-        exists = "select from pg_proc where oid = to_regprocedure(%s)"
-        if not connection.execute(exists, [_CALL]).rowcount:
-            return
-        self._gate = [_GATE]
-        for source in outdated:
-            if "function core.call" in source.makes:
-                with suppress(psycopg.errors.InvalidFunctionDefinition), connection.transaction():
-                    sources.prepare(connection)
-                    connection.execute(f"set local role {source.role}; {source.text}".encode())
-
-    def take(self) -> None:
-        """Take the known locks in one round trip. The caller must have opened a transaction."""
-        if statements := [*self._gate, *self._statements]:
-            self._connection.execute(f"{' '.join(statements)} reset role".encode())
-
-    @contextmanager
-    def watched(self) -> Iterator[None]:
-        """Record the transaction's locks whenever it waits for one.
-
-        This needs a second connection, because a timeout releases the locks and names no table.
-        """
-        info, done = self._connection.info, threading.Event()
-        arguments = (info.dsn, info.password, info.backend_pid, done)
-        thread = threading.Thread(target=self._watch, args=arguments, daemon=True)
-        thread.start()
+    The caller must have opened a transaction. Its `lock_timeout` limits all the waits together,
+    because calls wait from the first one on. Raise LockNotAvailable when it has passed.
+    """
+    wanted = [("tasks.gate", "access exclusive"), ("core.endpoints", "access exclusive")]
+    for text in filter(is_blocking, statements):
+        names = _TARGET.findall(text)
+        if text.startswith(("create view", "create or replace view")):
+            del names[1:]
+        elif text.startswith("do"):
+            names += [f"core.{word}" for word in re.findall(r"'([a-z_]+)'", text)]
+        mode = "share row exclusive" if _LETS_READERS_PASS.search(text) else "access exclusive"
+        wanted += [(name, mode) for name in names]
+    found = connection.execute(_LOCKS, [list(each) for each in zip(*wanted, strict=True)])
+    if locks := " ".join(lock for (lock,) in found):
         try:
-            yield
-        finally:
-            done.set()
-            thread.join()
-
-    def _watch(self, dsn: str, password: str, pid: int, done: threading.Event) -> None:
-        waits = "select from pg_stat_get_activity(%s) where wait_event_type = 'Lock'"
-        # If the second connection fails, the attempts go on without its help.
-        with (
-            suppress(psycopg.OperationalError),
-            psycopg.connect(dsn, password=password or None, autocommit=True) as watcher,
-        ):
-            while not done.wait(_POLL_S):
-                if watcher.execute(waits, [pid]).rowcount:
-                    self._record(watcher.execute(_STATEMENTS, [pid]).fetchall())
-
-    def _record(self, found: list[tuple[str, bool]]) -> None:
-        """Add locks to the list. One that was waited for moves to the front, to be taken first."""
-        for statement, is_granted in found:
-            others = [each for each in self._statements if each != statement]
-            if not is_granted:
-                self._statements = [statement, *others]
-            elif len(others) == len(self._statements):
-                self._statements = [*others, statement]
+            connection.execute(
+                "select set_config('statement_timeout', current_setting('lock_timeout'), true);"
+                f"do $$ begin {locks} end $$; reset statement_timeout; reset role".encode()
+            )
+        except psycopg.errors.QueryCanceled as error:
+            raise psycopg.errors.LockNotAvailable(
+                "canceling statement due to lock timeout"
+            ) from error

@@ -2,7 +2,7 @@
 
 Files are named `NNNN_text.sql` and numbered without gaps. The first line says how to apply one:
 
-    -- migration: pre|data|post [no-transaction] [superuser]
+    -- migration: pre|data|post [slow] [no-transaction] [superuser]
 
 `pre` runs before the changed files of `sql/`. `data` runs right after them, so it can call new
 functions. `post` runs once no old code is serving. `no-transaction` commits each statement
@@ -10,9 +10,10 @@ separately, for commands that cannot run in a transaction. After a failure the w
 again, so its statements must be idempotent. `superuser` runs as the superuser instead of
 saferoute_owner.
 
-`pre`, the files and `data` commit together, so that no caller meets a new function without the rows
-that it reads. Calls wait meanwhile. Slow work therefore belongs in `data no-transaction`, which
-runs after that commit, and the new functions must work without it.
+The files and `data` commit together, so that no caller meets a new function without the rows that
+it reads. Calls wait while `data` runs. Work on whole maps, crimes or histories therefore belongs in
+`data slow` or `data no-transaction`. These run after that commit, so no alert, watch or link may
+need them.
 """
 
 import hashlib
@@ -35,12 +36,7 @@ DIRECTORY = FILES / "migrations"
 PHASES = ("pre", "data", "post")
 _NAME = re.compile(r"(\d{4})_([a-z0-9]+(?:_[a-z0-9]+)*)")
 _HEADER = "-- migration: "
-_FLAGS = ("no-transaction", "superuser")
-_SLOW = {9, 16, 21, 23, 28, 32, 40, 47, 56, 62, 64, 65, 73, 80, 81, 94, 101}
-"""The `data` migrations that need a transaction but read whole maps, crimes or histories.
-
-An SOS must not wait for them, so each commits by itself. No alert, watch or link may need one.
-"""
+_FLAGS = ("slow", "no-transaction", "superuser")
 _EARLIER = re.compile(r"^-- also applied as sha256:([0-9a-f]{64})$", re.MULTILINE)
 _CONCURRENT_INDEX = re.compile(r"^create index concurrently (?:if not exists )?(\w+)", re.MULTILINE)
 _TRANSACTION_CONTROL = re.compile(
@@ -69,6 +65,7 @@ class Migration:
     phase: str
     in_transaction: bool
     as_superuser: bool
+    is_slow: bool = False
 
     @property
     def number(self) -> int:
@@ -82,7 +79,7 @@ class Migration:
     @property
     def is_deferred(self) -> bool:
         """Whether this is a `data` migration that runs while the new functions already serve."""
-        return self.phase == "data" and (not self.in_transaction or self.number in _SLOW)
+        return self.phase == "data" and (self.is_slow or not self.in_transaction)
 
     @property
     def checksum(self) -> str:
@@ -135,10 +132,15 @@ def read(path: Path) -> Migration:
         wrong = f", not with {unknown[0]}" if unknown else ""
         raise OperatorError(
             f"migrations/{path.name} line 1: a migration must begin with `{_HEADER}pre|data|post "
-            f"[no-transaction] [superuser]`{wrong}"
+            f"[slow] [no-transaction] [superuser]`{wrong}"
         )
     migration = Migration(
-        path.stem, text, words[0], "no-transaction" not in words, "superuser" in words
+        path.stem,
+        text,
+        words[0],
+        "no-transaction" not in words,
+        "superuser" in words,
+        "slow" in words,
     )
     for statement in migration.statements:
         if control := _TRANSACTION_CONTROL.match(statement.text):

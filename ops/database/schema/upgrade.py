@@ -2,43 +2,34 @@
 
 An advisory lock allows one run at a time. Migrations run in numeric order within their phase,
 except that deferred `data` migrations come after the others. The changed files of `sql/` run
-between `pre` and `data`, in the same transaction as both if possible. If a table lock is not
-granted within `lock_timeout`, the whole transaction is rolled back and retried. Other queries
-therefore never queue behind a waiting migration for longer than `lock_timeout`.
+between `pre` and `data`, as `switch` describes.
 """
 
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from itertools import groupby
 
 import psycopg
 from psycopg.rows import class_row
-from tenacity import (
-    RetryCallState,
-    Retrying,
-    retry_if_exception_type,
-    retry_if_result,
-    stop_after_attempt,
-    wait_fixed,
-    wait_random,
-)
+from tenacity import Retrying, retry_if_result, wait_fixed
 
 from common.settings import sessions
 from ops.database.schema import drift, installed, migrations, queues, sources
-from ops.database.schema.locks import NeededLocks
 from ops.database.schema.migrations import Applied, Migration
+from ops.database.schema.session import LOCK_ERRORS, Done, OnProgress, Patience, Session
 from ops.database.schema.sources import Source
+from ops.database.schema.switch import Switch
 from ops.shared.errors import OperatorError
 
+__all__ = ["Done", "Patience"]
 PHASES = ("pre", "post")
 """The phases of a rolling deployment: `pre` runs before the new code starts serving, and `post`
 runs after the old code has stopped.
 """
 _KEY = "saferoute migrate"
-_LOCK_ERRORS = (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
 
 
 @dataclass(frozen=True)
@@ -57,49 +48,21 @@ class State:
 
 
 @dataclass(frozen=True)
-class Patience:
-    """How long a migration waits for locks: the seconds per attempt, and the number of attempts.
-
-    Keep the timeout short: while a migration waits for a table's lock, queries that read the table
-    queue behind it.
-    """
-
-    lock_timeout: float = 0.1
-    attempts: int = 50
-
-
-@dataclass(frozen=True)
 class Step:
     """A step of an upgrade: applying a migration, rerunning files of `sql/`, or dropping objects.
 
-    `act` performs the step. `parts` lists its files or objects, for the output of a dry run.
+    `parts` lists its files or objects, for the output of a dry run.
     """
 
     name: str
-    act: Callable[[psycopg.Connection], None]
     parts: Sequence[str]
-    in_transaction: bool = True
+    migration: Migration | None = None
     joins: bool = False
-    """If true, this step runs in the same transaction as the neighbouring steps that also set
-    `joins`.
-
-    A table, its rows and the functions that use them are then changed atomically.
-    """
+    """If true, this step forms one `Switch` with the neighbouring steps that also set `joins`."""
     replaces: Sequence[str] = ()
     """The objects that the step defines in full or drops, such as `function core.geohash_box`."""
 
 
-@dataclass(frozen=True)
-class Done:
-    """A finished step and its duration. A full install is reported as one step named `schema`."""
-
-    name: str
-    seconds: float
-    warnings: Sequence[str] = ()
-    """What the step has told the operator with RAISE WARNING."""
-
-
-OnProgress = Callable[[str], None]
 PATIENT = Patience()
 
 
@@ -134,13 +97,12 @@ def bring_up_to_date(
             installed.begin_notes(connection)
             state = state_of(connection, found)
         pending = due(state, phase)
+        drift.finish_recording(connection)
         # A changed file would create a dropped table again, empty, and so hide the loss.
         if pending and (missing := drift.missing_tables(connection)):
             raise OperatorError(f"nothing was applied, because {drift.summary(missing)}")
         for steps in _group_by_transaction(pending):
-            # A transaction of several steps changes tables, usually together with functions.
-            locks = NeededLocks(connection, state.outdated if len(steps) > 1 else [])
-            yield from _run_with_retries(connection, steps, locks, patience, on_progress)
+            yield from _run(Session(connection, patience, on_progress), steps, state)
         drift.ensure_record(connection, (source.text for source in sources.files()))
         if _has_role(connection, "saferoute_tasks"):
             on_progress("the queues")
@@ -176,20 +138,15 @@ def due(state: State, phase: str | None) -> list[Step]:
         raise OperatorError(f"{phase} is not a phase: set --phase to {' or '.join(PHASES)}")
     steps: dict[str, list[Step]] = {each: [] for each in migrations.PHASES}
     for migration in sorted(state.pending, key=lambda each: each.is_deferred):
-        act = partial(_apply, migration=migration)
         joins = migration.phase != "post" and migration.in_transaction and not migration.is_deferred
-        step = Step(migration.name, act, [migration.name], migration.in_transaction, joins)
-        steps[migration.phase].append(step)
+        steps[migration.phase].append(Step(migration.name, [migration.name], migration, joins))
     if state.outdated:
-        deferred = {name for migration in state.pending for name in migration.indexes}
-        act = partial(installed.run, changed=state.outdated, every=state.files, deferred=deferred)
         names = [f"sql/{source.name}".removeprefix("sql/../") for source in state.outdated]
         made = [each for source in state.outdated for each in source.makes]
-        steps["pre"].append(Step(_files_label(names), act, names, joins=True, replaces=made))
+        steps["pre"].append(Step(_files_label(names), names, joins=True, replaces=made))
     if state.obsolete:
-        act = partial(installed.drop, obsolete=state.obsolete)
         names = [f"drop {each}" for each in state.obsolete]
-        steps["post"].append(Step("what is no longer used", act, names, replaces=state.obsolete))
+        steps["post"].append(Step("what is no longer used", names, replaces=state.obsolete))
     before = steps["pre"] + steps["data"]
     if phase == "post" and before:
         raise OperatorError(
@@ -236,132 +193,53 @@ def _group_by_transaction(steps: Iterable[Step]) -> Iterator[list[Step]]:
         yield from [some] if joins else [[step] for step in some]
 
 
-def _run_with_retries(
-    connection: psycopg.Connection,
-    steps: Sequence[Step],
-    locks: NeededLocks,
-    patience: Patience,
-    on_progress: OnProgress,
-) -> list[Done]:
-    """Run the steps, in one transaction if they allow it, and retry after lock timeouts."""
-    current, notes = steps[0], list[str]()
-
-    def report_retry(state: RetryCallState) -> None:
-        # Remember the statement that needs the lock, because later attempts fail before it runs.
-        notes.extend(getattr(state.outcome and state.outcome.exception(), "__notes__", []))
-        on_progress(
-            f"{current.name}: timed out waiting for a lock, attempt {state.attempt_number + 1}"
-        )
-
-    def attempt() -> list[Done]:
-        recording = drift.recording(connection, [name for step in steps for name in step.replaces])
-        if not steps[0].in_transaction:
-            with recording:
-                return list(each())
-        with locks.watched(), connection.transaction():
-            sources.prepare(connection)
-            connection.execute(f"set local lock_timeout = {round(patience.lock_timeout * 1000)}")
-            with recording:
-                locks.take()
-                return list(each())
-
-    def each() -> Iterator[Done]:
-        nonlocal current
-        for current in steps:
-            begun = time.monotonic()
-            on_progress(current.name)
-            with migrations.warnings_of(connection) as warnings:
-                current.act(connection)
-            yield Done(current.name, time.monotonic() - begun, warnings)
-
+def _run(session: Session, steps: Sequence[Step], state: State) -> list[Done]:
+    """Run one group of `_group_by_transaction`, and record its changes to the schema."""
+    connection = session.connection
     try:
-        done = Retrying(
-            retry=retry_if_exception_type(_LOCK_ERRORS),
-            stop=stop_after_attempt(patience.attempts),
-            wait=wait_random(0.5, 2),
-            before_sleep=report_retry,
-            reraise=True,
-        )(attempt)
-    except psycopg.Error as error:
-        if notes and isinstance(error, _LOCK_ERRORS):
-            error.add_note(notes[-1])
-        raise OperatorError(_failure_message(current, patience, error)) from error
-    connection.execute("notify saferoute_catalogue")  # Make the API reload its list of functions.
-    return done
-
-
-def _apply(connection: psycopg.Connection, migration: Migration) -> None:
-    _begin(connection, migration)
-    local = "local " if migration.in_transaction else ""
-    if not migration.as_superuser:
-        connection.execute(f"set {local}role saferoute_owner".encode())
-    for statement in migration.statements:
+        session.commit(partial(drift.begin_recording, connection))
         try:
-            connection.execute(statement.text.encode())
-        except psycopg.Error as error:
-            position = int(error.diag.statement_position or 1) - 1
-            line = statement.line + statement.text.count("\n", 0, position)
-            error.add_note(f"migrations/{migration.name}.sql line {line}")
+            _apply(session, steps, state)
+        except (psycopg.Error, OperatorError):
+            with suppress(psycopg.Error):  # Otherwise the next run records what was committed.
+                session.commit(partial(drift.finish_recording, connection), attempts=1)
             raise
-    connection.execute("reset role")
-    if not migration.in_transaction:
-        _refuse_invalid_indexes(connection, migration)
-    connection.execute(
-        "update core.migrations set finished_at = clock_timestamp() where number = %s",
-        [migration.number],
-    )
+        replaced = [name for step in steps for name in step.replaces]
+        session.commit(partial(drift.finish_recording, connection, replaced))
+    except psycopg.Error as error:
+        where = next(iter(getattr(error, "__notes__", [])), session.current or steps[0].name)
+        raise OperatorError(_failure_message(where, session.patience, error)) from error
+    return [session.done(step.name) for step in steps]
 
 
-def _begin(connection: psycopg.Connection, migration: Migration) -> None:
-    """Record the migration in `core.migrations` before it runs.
-
-    Raise OperatorError if another session has already applied it. If another session is applying it
-    in an open transaction, the insert waits until that transaction ends.
-    """
-    noted = connection.execute(
-        "insert into core.migrations as m (number, name, checksum) values (%s, %s, %s)"
-        " on conflict (number) do update"
-        " set checksum = excluded.checksum, began_at = excluded.began_at"
-        " where m.finished_at is null",
-        [migration.number, migration.name, migration.checksum],
-    )
-    if noted.rowcount == 0:
-        raise OperatorError(
-            f"the migration {migration.name} has just been applied by another session: check "
-            "`saferoute migrate status`"
-        )
-
-
-def _refuse_invalid_indexes(connection: psycopg.Connection, migration: Migration) -> None:
-    row = connection.execute(
-        "select i.indexrelid::regclass::text from pg_index as i"
-        " inner join pg_class as c on c.oid = i.indexrelid"
-        " where not i.indisvalid and c.relkind = 'i' and position(c.relname in %s) > 0 limit 1",
-        [migration.text],
-    ).fetchone()
-    if row is not None:
-        raise OperatorError(
-            f"migrations/{migration.name}.sql left the index {row[0]} invalid, as an interrupted "
-            "CREATE INDEX CONCURRENTLY does: begin the file with "
-            "`drop index concurrently if exists`, then migrate again"
-        )
+def _apply(session: Session, steps: Sequence[Step], state: State) -> None:
+    first = steps[0]
+    if first.joins:
+        files = next((step.name for step in steps if not step.migration), None)
+        deferred = {name for migration in state.pending for name in migration.indexes}
+        joined = [step.migration for step in steps if step.migration]
+        changed = state.outdated if files else []
+        Switch(session, joined, files or first.name, changed, state.files, deferred).run()
+        return
+    with session.step(first.name):
+        if first.migration is None:
+            session.commit(partial(installed.drop, session.connection, state.obsolete))
+        elif first.migration.in_transaction:
+            session.commit(partial(session.apply, first.migration))
+        else:
+            session.retry(partial(session.apply, first.migration))
+    session.announce()
 
 
-def _failure_message(step: Step, patience: Patience, error: psycopg.Error) -> str:
-    where = next(iter(getattr(error, "__notes__", [])), step.name)
+def _failure_message(where: str, patience: Patience, error: psycopg.Error) -> str:
     what = error.diag.message_primary or str(error).strip().partition("\n")[0]
-    if isinstance(error, _LOCK_ERRORS):
+    if isinstance(error, LOCK_ERRORS):
         what += (
             f" ({patience.attempts} attempts of {patience.lock_timeout:g} s). Find the blocking "
             "session in pg_stat_activity"
         )
-    if step.in_transaction:
-        return (
-            f"{where}: {what}. This step was rolled back, and earlier steps remain applied. Fix "
-            "the cause, then run `saferoute migrate` again"
-        )
     return (
-        f"{where}: {what}. This step may be partly applied. Fix the cause, then run "
+        f"{where}: {what}. What has been committed remains applied. Fix the cause, then run "
         "`saferoute migrate` to repeat it"
     )
 
