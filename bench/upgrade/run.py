@@ -76,7 +76,7 @@ def _press_sos(server: Server, token: str, made: list[Call], stop: Event) -> Non
 
 def _upgrade(release: str, folder: Path) -> Round:
     found, stop, presses, migrating = Round(), Event(), list[Call](), list[float]()
-    with serving(release, folder, "--full-size") as server:
+    with serving(release, folder, has_standby=True) as server:
         press = partial(_press_sos, server, server.run("token", "--sub", uuid4()).strip())
         watch = [partial(_watch, server, name, found, migrating) for name in ("primary", "replica")]
         began = time.time()

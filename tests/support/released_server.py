@@ -32,6 +32,7 @@ class Server:
     stack: Stack
     clone: Path
     log: Path
+    has_standby: bool = False
 
     def attempt(self, *arguments: object, stdin: int = subprocess.DEVNULL) -> tuple[int, str]:
         """Run the clone's `saferoute`, and return its exit code and all that it printed."""
@@ -40,9 +41,9 @@ class Server:
             known = {"SAFEROUTE_ENV_FILE": known["SAFEROUTE_ENV_FILE"]}
         else:
             primary = f"127.0.0.1:{self.stack.ports[0]}"
-            known |= dict.fromkeys(
-                ("SAFEROUTE_DATABASE_HOSTS", "SAFEROUTE_ANALYST_ADDRESS"), primary
-            )
+            known["SAFEROUTE_ANALYST_ADDRESS"] = primary
+            if not self.has_standby:
+                known["SAFEROUTE_DATABASE_HOSTS"] = primary
             known["SAFEROUTE_REDIS_HOSTS"] = f"127.0.0.1:{self.stack.redis_ports[0]}"
         done = subprocess.run(
             [Path(sys.executable).with_name("saferoute"), *map(str, arguments)],
@@ -75,18 +76,16 @@ class Server:
 
 
 @contextmanager
-def serving(release: str, folder: Path, *options: str) -> Iterator[Server]:
-    """Run a release under calls, and then give its clone the files of the working tree.
-
-    `options` are those of `saferoute stack up`.
-    """
+def serving(release: str, folder: Path, *, has_standby: bool = False) -> Iterator[Server]:
+    """Run a release under calls, and then give its clone the files of the working tree."""
     folder.mkdir()
-    server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
+    stack = Stack(folder / "state", four_ports())
+    server = Server(stack, folder / "clone", folder / "calls", has_standby)
     check_out(server.clone, release)
     try:
         # The self-test calls the public address, so that must be a port of this test's own.
         public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
-        server.run("stack", "up", *public, *options, "--osm", named_town.write(folder))
+        server.run("stack", "up", *public, "--osm", named_town.write(folder))
         url, walker = f"http://127.0.0.1:{server.stack.ports[3]}", str(uuid4())
         tokens = [server.run("token", "--sub", user).strip() for user in (walker, uuid4())]
         server.ask(CONTACT, walker)
