@@ -13,11 +13,9 @@ var isConfirming = false;
 var isNotClosed = false;
 // Whether bad news has come since the page was opened, and this contact has not answered it.
 var hasNews = false;
-var shownMessages = "";
 // The street addresses of the walk's start and destination, by their coordinates.
 var addresses = {};
 var asks = 0;
-var askedAt = 0;
 var heardAt = 0;
 // The emergency number that all of the platform's cities share, or null if they differ. It is shown if the server knows no better one.
 var commonNumber = null;
@@ -36,14 +34,27 @@ function isDuress(alert) {
   return (alert.duress && !alert.ended_at) || alert.other_alarm === "duress";
 }
 
-// Returns whether the alert has ended although neither the walker nor a contact has said that the walker is safe, or another is open.
+// Returns whether the walker has written since a contact closed the alert. We do not know whether her words are good news.
+function hasWrittenSince(alert) {
+  var newest = (alert.messages || []).slice(-1)[0];
+  return alert.ended_by === "contact" && Boolean(newest) && moment(newest.at) > moment(alert.ended_at);
+}
+
+// Returns whether the alert has ended although we do not know that the walker is safe.
 function isUnconfirmed(alert) {
-  return isOutlived(alert) || alert.state === "lapsed" || alert.ended_by === "operator";
+  return isOutlived(alert) || hasWrittenSince(alert) || alert.state === "lapsed" || alert.ended_by === "operator";
+}
+
+function isStale() {
+  return Date.now() - heardAt > STALE_MS;
 }
 
 function stateText(alert) {
   if (isOutlived(alert)) {
     return words.other_alarm_open;
+  }
+  if (hasWrittenSince(alert)) {
+    return words.wrote_since;
   }
   return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
 }
@@ -75,7 +86,8 @@ function showBanner(alert) {
   // Once the alert has ended, say so in the title, so that a contact who opens the link late does not think that help is still needed.
   var title = fill(isOver ? stateText(alert) : isSos || alert.other_alarm === "sos" ? words.title : words.concern, name);
   document.title = (alert.drill ? words.drill + " " : "") + title;
-  element("banner").className = "banner " + (isUnconfirmed(alert) ? "caution" : isOver ? "good" : alert.drill ? "" : "alarm");
+  element("banner").className =
+    "banner " + (isUnconfirmed(alert) || (isOver && isStale()) ? "caution" : isOver ? "good" : alert.drill ? "" : "alarm");
   put("drill", alert.drill ? words.drill : "");
   put("title", title);
   put("duress", isDuress(alert) ? fill(words.duress, name) : "");
@@ -122,14 +134,23 @@ function author(message) {
   return "is_yours" in message ? (message.is_yours ? words.you : message.name || words.unnamed_contact) : known.from_name;
 }
 
+// Updates a list of messages. The items that it has already stay, so that a screen reader announces only the new ones and keeps its place.
 function listMessages(id, messages, zone) {
-  element(id).textContent = "";
-  element(id).hidden = !messages.length;
-  messages.forEach(function (message) {
-    var item = element(id).appendChild(document.createElement("li"));
-    item.appendChild(document.createElement("span")).textContent = clock(message.at, zone) + " " + author(message) + ":";
-    item.appendChild(document.createTextNode(" " + message.text));
+  var list = element(id);
+  list.hidden = !messages.length;
+  messages.forEach(function (message, i) {
+    var label = clock(message.at, zone) + " " + author(message) + ":";
+    var item = list.children[i];
+    if (!item || item.textContent !== label + " " + message.text) {
+      item = document.createElement("li");
+      item.appendChild(document.createElement("span")).textContent = label;
+      item.appendChild(document.createTextNode(" " + message.text));
+      list.insertBefore(item, list.children[i] || null);
+    }
   });
+  while (list.children.length > messages.length) {
+    list.removeChild(list.children[messages.length]);
+  }
 }
 
 function showMessages(alert) {
@@ -139,13 +160,9 @@ function showMessages(alert) {
   put("contacts-wrote", others.length ? words.contacts_wrote : "");
   put("wrote", messages.length ? words.wrote : "");
   put("wrote-later", messages.length > FIRST_MESSAGES ? words.wrote_later : "");
-  // Rebuild the lists only if they have changed, so that a screen reader keeps its place.
-  if (shownMessages !== JSON.stringify([messages, others, alert.time_zone])) {
-    shownMessages = JSON.stringify([messages, others, alert.time_zone]);
-    listMessages("messages", messages.slice(0, FIRST_MESSAGES), alert.time_zone);
-    listMessages("later-messages", messages.slice(FIRST_MESSAGES), alert.time_zone);
-    listMessages("contact-messages", others, alert.time_zone);
-  }
+  listMessages("messages", messages.slice(0, FIRST_MESSAGES), alert.time_zone);
+  listMessages("later-messages", messages.slice(FIRST_MESSAGES), alert.time_zone);
+  listMessages("contact-messages", others, alert.time_zone);
 }
 
 // Shows a link to the point [lon, lat] on a map, and looks up its address. The link is hidden if there is no point.
@@ -212,7 +229,7 @@ function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
   var news = words.has_news + (alert.state === "active" ? " " + words.active : "");
   var state = fill((!isOver && (hasNews ? news : own)) || stateText(alert), { name: alert.from_name });
-  if (!isOver && Date.now() - heardAt > STALE_MS) {
+  if (isStale()) {
     return words.offline + " " + fill(words.stale, { ago: elapsed(Date.now() - heardAt), text: state });
   }
   return (state + " " + endedByText(alert)).trim();
@@ -228,10 +245,10 @@ function show(alert) {
   showWalk(alert);
   put("outcome", outcome(alert));
   // Hide the outcome visually if it repeats the banner. It stays in the page, because it is the element that screen readers announce.
-  element("outcome").className = isOver ? "unseen" : "";
+  element("outcome").className = isOver && !isStale() ? "unseen" : "";
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
   var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone || alert.silent);
-  var doubt = isOutlived(alert) ? words.open_other_alarm : words.unconfirmed;
+  var doubt = isOutlived(alert) ? words.open_other_alarm : alert.silent && hasWrittenSince(alert) ? words.hiding : words.unconfirmed;
   put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(alert.silent ? words.hiding : words.next, name) : "");
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
@@ -322,20 +339,22 @@ function ask(name, isByItself) {
       } else {
         offer(["retry"]);
       }
-    } else if (known && Date.now() - heardAt > STALE_MS) {
+    } else if (known && isStale()) {
       show(known);
     }
   }
 }
 
-// Polls the alert's state, so that a contact does not set out to help after the alert has ended.
-function look() {
-  var mayChange = !isOver || (known && (known.other_alarm_open || known.can_reopen));
-  if (mayChange && !hasGivenUp() && !isWaiting && Date.now() - askedAt > POLL_MS) {
+// Polls the alert's state, so that a contact neither sets out to help after the alert has ended, nor reads "safe" during the next one.
+function poll() {
+  if (!isWaiting) {
     ask("alert_by_link", true);
-  } else if (isOver && known) {
-    show(known); // Redraw to update the "minutes ago" text.
   }
+}
+
+// Returns whether the alert has ended for good, and the walker has no other.
+function hasEnded() {
+  return isOver && !known.other_alarm_open && !known.can_reopen;
 }
 
 element("care").onclick = function () {
@@ -372,7 +391,7 @@ put("emergency", words.emergency);
 if (token) {
   put("outcome", "…");
   ask("alert_by_link");
-  setInterval(look, LOOK_MS);
+  keepPolling(poll, hasEnded);
 } else {
   put("outcome", words.incomplete);
 }

@@ -8,7 +8,8 @@ var warning = { state: "warned", reason: location.search === "?home" ? "at_desti
 // Counts the answers that were sent, so that a poll which began before one is ignored.
 var answers = 0;
 var isSending = false;
-var isGone = false;
+// Whether the page says that the link is dead.
+var isGoneShown = false;
 // While a call for help has not got through, the page takes no other answer, which would replace it.
 var isHelpUnsent = false;
 // She has tapped "I'm home" far from her destination, and is asked whether she means it.
@@ -154,8 +155,8 @@ function draw() {
 
 function receive(status, answer) {
   if (status === 200) {
-    if (isGone) {
-      isGone = false;
+    if (isGoneShown) {
+      isGoneShown = false;
       put("trouble", "");
       if (sensor !== -1) {
         locate();
@@ -164,7 +165,7 @@ function receive(status, answer) {
     warning = answer;
     draw();
   } else if (isRefusal(answer)) {
-    isGone = true;
+    isGoneShown = true;
     put("title", "Safe Route");
     element("banner").className = "banner";
     put("why", "");
@@ -177,7 +178,8 @@ function receive(status, answer) {
 
 function poll() {
   var before = answers;
-  if (!hasGivenUp() && !isSending) {
+  if (!isSending) {
+    askedAt = Date.now();
     post("warning_by_link", function (status, answer) {
       if (before === answers) {
         receive(status, answer);
@@ -267,7 +269,9 @@ put("open", words.open);
 if (token) {
   draw();
   poll();
-  setInterval(poll, POLL_MS);
+  keepPolling(poll, function () {
+    return warning.state === "ended";
+  });
   setInterval(follow, RETRY_MS);
   if (kept.hasCalled) {
     locate();

@@ -168,11 +168,11 @@ async def _film(browser: Browser, file: Path) -> None:
     await page.goto(f"http://127.0.0.1:{find_profile().ports[PLAYGROUND]}")
     await page.locator("canvas").wait_for()
     await page.get_by_role("button", name="Play a walk").press("Enter")
-    await page.get_by_role("button", name="SOS").wait_for()
+    await page.get_by_role("button", name="SOS: alert").wait_for()
     await shoot(3000, 600)
     for _ in range(20):
         await shoot(1000, 170)
-    await press(page.get_by_role("button", name="SOS"))
+    await press(page.get_by_role("button", name="SOS: alert"))
     await page.get_by_role("log").get_by_role("link").wait_for()
     await shoot(500, 2000)
     await press(page.get_by_role("button", name="Answer as Sam"))

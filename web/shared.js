@@ -16,14 +16,13 @@ var token = (/^#([A-Za-z0-9_-]{43})(?![A-Za-z0-9_-])/.exec(location.hash) || [])
 var LOOK_MS = 5000;
 var POLL_MS = 10000;
 var STALE_MS = 60000;
+// A page never stops polling, because good news can become false. It slows down once its alert or walk has ended, or its link is refused.
+var SLOW_POLL_MS = 30000;
 // A position older than this is shown as old.
 var OLD_MS = 600000;
-// A server may refuse a valid link for a moment. A refused request is therefore repeated after RECHECK_MS, and pages go on polling a dead
-// link for GIVE_UP_MS.
-var RECHECK_MS = 2000;
-var GIVE_UP_MS = 120000;
-// When the link was found dead, or 0 while it works.
-var goneAt = 0;
+// Whether the server has refused the link, and has not accepted it since.
+var isGone = false;
+var askedAt = 0;
 // The consistency token of the last write, so that the next read sees that write.
 var written = "";
 // Milliseconds by which this phone's clock is ahead of the server's.
@@ -198,28 +197,34 @@ function isRefusal(answer) {
   return answer.code === "SR054" || answer.code === "SR096";
 }
 
-function hasGivenUp() {
-  return goneAt > 0 && Date.now() - goneAt > GIVE_UP_MS;
-}
-
 // Sends a request that carries the link's token, like `send`, and asks again before it reports that the link is dead.
 function sendWithLink(method, path, headers, body, done) {
+  function request(answered) {
+    send(method, path, headers, body, answered);
+  }
   function report(status, answer) {
-    if (status === 200) {
-      goneAt = 0;
-    } else if (isRefusal(answer)) {
-      goneAt = goneAt || Date.now();
-    }
+    isGone = isRefusal(answer) || (isGone && status !== 200);
     done(status, answer);
   }
-  send(method, path, headers, body, function (status, answer) {
-    // A refusal with details comes from a server that knows the link, and has seen it end.
-    if (isRefusal(answer) && !answer.details && !goneAt) {
-      setTimeout(function () {
-        send(method, path, headers, body, report);
-      }, RECHECK_MS);
-    } else {
-      report(status, answer);
+  if (isGone) {
+    request(report);
+  } else {
+    withRecheck(request, report);
+  }
+}
+
+// Calls `poll` whenever it is due, and at once when the reader comes back to the page, for example from our next message.
+// Each request that fetches the page's state must set `askedAt`.
+function keepPolling(poll, hasEnded) {
+  setInterval(function () {
+    // Timers are not exact, and a poll that is almost due must not wait for the next round.
+    if (Date.now() - askedAt + LOOK_MS / 2 > (isGone || hasEnded() ? SLOW_POLL_MS : POLL_MS)) {
+      poll();
+    }
+  }, LOOK_MS);
+  document.addEventListener("visibilitychange", function () {
+    if (!document.hidden) {
+      poll();
     }
   });
 }

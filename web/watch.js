@@ -8,11 +8,9 @@ var path = [];
 // `last_seq`. It is advanced only by snapshots (responses with the walk's full state), and not by
 // positions from the event stream, because a phone may upload older positions late.
 var through = 0;
-var askedAt = 0;
 var heardAt = 0;
 var stream = null;
 var isFailing = false;
-var isOver = false;
 // The street addresses of the walker's position (`place`) and destination (`goal`). `text` is the
 // address, and `asked` has the coordinates for which it was looked up.
 var place = { asked: "", askedAt: 0, text: "", emergencyNumber: null };
@@ -29,6 +27,10 @@ function linkValue(name) {
     // The link was truncated in the middle of a %-escape, so the value cannot be decoded.
     return "";
   }
+}
+
+function isOver() {
+  return walk !== null && walk.state === "ended" && Boolean(walk.ended_at) && !walk.alert;
 }
 
 function isQuiet() {
@@ -54,17 +56,11 @@ function sentence() {
   if (isQuiet()) {
     return words.quiet;
   }
-  if (walk.state === "active" && !walk.reason) {
-    // The server is not monitoring this walk, so the page cannot say that all is well.
-    return words.walking;
+  if (walk.state === "active") {
+    // The page must not say that all is well, because a silent SOS or a duress code is hidden from it.
+    return walk.is_riding ? words.on_the_way : words.walking;
   }
-  if (walk.reason === "alert_ended" && walk.expected_at && since(walk.expected_at) > 0) {
-    return words.walking; // The alarm is over, but she is still late.
-  }
-  if (walk.state === "active" && walk.is_riding) {
-    return words.active_riding;
-  }
-  return (concern && walk.state !== "active" ? concern + " " : "") + words[walk.state];
+  return (concern ? concern + " " : "") + words[walk.state];
 }
 
 // Draws the path for browsers that have no map.
@@ -181,7 +177,7 @@ function showPlan() {
 function show() {
   var isStale = isFailing && Date.now() - heardAt > STALE_MS;
   var mood = walk ? tone() : "";
-  if (walk || !goneAt) {
+  if (walk || !isGone) {
     put("outcome", isStale ? words.offline : walk ? sentence() : "…");
     document.title = (sender.name ? sender.name + ": " : "") + element("outcome").textContent;
   }
@@ -227,8 +223,7 @@ function take(message) {
     return;
   }
   draw();
-  if (walk.state === "ended" && walk.ended_at && !walk.alert) {
-    isOver = true;
+  if (isOver()) {
     disconnect();
   }
   show();
@@ -297,15 +292,12 @@ function ask() {
   var before = walk && walk.position;
   askedAt = Date.now();
   sendWithLink("GET", "live/events?once=true&last_seq=" + through, { Authorization: "Bearer " + token }, null, function (status, answer) {
-    if (isOver) {
-      return;
-    }
-    isFailing = status !== 200 && !goneAt;
+    isFailing = status !== 200 && !isGone;
     if (status === 200 && answer.type === "snapshot") {
       heardAt = Date.now();
       offer(["refresh"]);
       take(withNewer(answer, before));
-      if (!stream && !isOver) {
+      if (!stream && !isOver()) {
         listen();
       }
     } else if (isRefusal(answer)) {
@@ -313,7 +305,7 @@ function ask() {
       walk = null;
       show();
       put("outcome", words["link_" + answer.details] || words.link_unknown);
-    } else if (!goneAt) {
+    } else if (!isGone) {
       offer(["refresh"]);
       show();
     }
@@ -323,10 +315,6 @@ function ask() {
 function look() {
   if (stream && Date.now() - heardAt > SILENT_MS) {
     stream.abort();
-  }
-  // Polls even while the stream is open, because the stream does not report an SOS.
-  if (!isOver && !hasGivenUp() && Date.now() - askedAt > POLL_MS) {
-    ask();
   }
   show();
 }
@@ -343,6 +331,8 @@ if (token) {
   ask();
   show();
   setInterval(look, LOOK_MS);
+  // The page polls even while the stream is open, in case the stream misses an SOS.
+  keepPolling(ask, isOver);
 } else {
   put("outcome", words.incomplete);
 }

@@ -16,20 +16,19 @@ export const api = new SafeRoute("", { storage });
 export const rpc = (name, given = {}, { signal, bearer, idempotencyKey } = {}) =>
   api.call(/** @type {import("./client.js").Name} */ (name), given, { signal, token: bearer, idempotencyKey, retries: 0 });
 
-const RECHECK_MS = 2000;
-
 /**
- * Make a request with a link's token, and repeat it once if the link is refused. A server may refuse a valid link for a moment.
+ * Make a request with a link's token, and repeat it once if the link is refused. The page must load ../recheck.js.
  * @param {() => Promise<any>} request
+ * @returns {Promise<any>}
  */
-export async function withLink(request) {
-  try {
-    return await request();
-  } catch (error) {
-    if (!["SR054", "SR240"].includes(error.code)) {
-      throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, RECHECK_MS));
-    return request();
-  }
-}
+export const withLink = (request) =>
+  new Promise((resolve, reject) => {
+    withRecheck(
+      (answered) =>
+        request().then(
+          (result) => answered(200, { result }),
+          (error) => answered(0, error),
+        ),
+      (status, answer) => (status === 200 ? resolve(answer.result) : reject(answer)),
+    );
+  });

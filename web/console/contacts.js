@@ -5,10 +5,10 @@
 
 import { rpc, withLink } from "./call.js";
 import { byId, inputById, make, say } from "./dom.js";
-import { knownContacts } from "./emergency.js";
+import { knownContacts, refreshHelp } from "./emergency.js";
 import { attempt, confirmed, onSubmit, rowButton } from "./forms.js";
 import { begin, onPerson, signedIn } from "./frame.js";
-import { callForHelp, refreshHelp } from "./help.js";
+import { callForHelp } from "./help.js";
 import { invitationState, invite } from "./invite.js";
 import { showCallingCode } from "./phone.js";
 import { pushPanel } from "./push.js";
@@ -172,7 +172,7 @@ inputById("language").value = language;
 showCallingCode(inputById("contact-address"));
 byId("relying").append(pushPanel());
 byId("enter").onclick = () => signedIn("");
-byId("rehearse").onclick = () => callForHelp("raise_drill");
+byId("rehearse").onclick = () => callForHelp("drill");
 
 onSubmit("add", async () => {
   const names = { name: inputById("name").value, from_name: inputById("from-name").value, language: inputById("language").value };

@@ -1,10 +1,11 @@
 // @ts-check
 // The ways to get help that need no account and no internet: a phone call and a text message.
 
+import { rpc } from "./call.js";
 import { emergencyNumber } from "./city.js";
 import { byId } from "./dom.js";
 import { lastFix } from "./position.js";
-import { recallList } from "./preferences.js";
+import { recallList, remember } from "./preferences.js";
 import { clock, t } from "./words.js";
 
 export const isIos = () =>
@@ -15,6 +16,29 @@ export const isIos = () =>
  * @returns {{name: string, phone: string | null}[] | null}
  */
 export const knownContacts = () => recallList("contacts");
+
+/** Cache the data that an SOS needs when the phone is offline: the contacts' phone numbers, and whether cancelling requires a code. */
+export async function refreshHelp() {
+  try {
+    const [contacts, settings, unreachable] = await Promise.all([
+      rpc("my_contacts"),
+      rpc("my_alert_settings"),
+      rpc("my_unreachable_addresses"),
+    ]);
+    const accepted = contacts.filter(({ state }) => state === "accepted");
+    remember(
+      "contacts",
+      accepted.map(({ name, channel, address }) => ({ name, phone: channel === "sms" ? address : null })),
+    );
+    const invited = contacts.filter(({ state }) => state === "invited").map(({ name }) => name);
+    remember("invited", invited);
+    remember("hasCode", settings.has_code);
+    remember("unreachable", unreachable);
+  } catch {
+    // If the requests fail, keep the previously cached data.
+  }
+  return knownContacts();
+}
 
 function textLink() {
   const fix = lastFix();

@@ -3,6 +3,7 @@
 // walk in progress, and the quick exit, a button that leaves the site at once.
 
 import { announcePerson, onPerson, signedIn } from "./account.js";
+import { beginBesideDialogs } from "./beside-dialogs.js";
 import { now } from "./clock.js";
 import { deadline } from "./deadline.js";
 import { showDialog } from "./dialog.js";
@@ -108,28 +109,6 @@ function drawWalkBar() {
   }
 }
 
-/** Keep SOS and the quick exit working beside a modal dialog, whose backdrop takes every tap. @param {MouseEvent} event */
-function tapThroughBackdrop({ target, clientX: x, clientY: y }) {
-  const isHit = (/** @type {Element} */ element) => {
-    const { left, right, top, bottom } = element.getBoundingClientRect();
-    return left < x && x < right && top < y && y < bottom;
-  };
-  if (!(target instanceof HTMLDialogElement) || isHit(target)) {
-    return;
-  }
-  if (isHit(byId("leave"))) {
-    byId("leave").click();
-  }
-  // Beside the dialog of the SOS itself, a double tap would send it twice.
-  if (isHit(byId("sos")) && target.id !== "help") {
-    // That dialog opens these two, so they would end up in the wrong order.
-    if (["nearby", "sign-in"].includes(target.id)) {
-      target.close();
-    }
-    byId("sos").click();
-  }
-}
-
 export function begin() {
   translate();
   document.title = `${t("title")} · Safe Route`;
@@ -144,7 +123,7 @@ export function begin() {
     document.body.hidden = true;
     location.replace(address);
   };
-  document.body.addEventListener("click", tapThroughBackdrop);
+  beginBesideDialogs();
   if (byId("walk-bar")) {
     onTracking(drawWalkBar);
   }

@@ -3,11 +3,26 @@
 // the route.
 
 import { locate } from "./geometry.js";
+import { distance, t } from "./words.js";
 
 const OFF_ROUTE_M = 40;
 /** Positions that are less accurate than this are ignored, because they cannot show which street the walker is in. */
 const USABLE_ACCURACY_M = 100;
 const TURN_PASSED_M = 5;
+/** The server announces a turn this far before it. */
+const AT_TURN_M = 15;
+/** An announcement that was due this far back would give a wrong distance, for example after the page was reloaded. */
+const OUTDATED_M = 25;
+
+/**
+ * Return a step's announcements, so that its turn is announced both in advance and on arrival. Those that are added here have no text.
+ * @param {any} step
+ * @returns {{distanceAlongGeometry: number, announcement?: string}[]}
+ */
+function announcementsOf(step) {
+  const given = step.voiceInstructions?.length ? step.voiceInstructions : [{ distanceAlongGeometry: step.distance }];
+  return given.at(-1).distanceAlongGeometry > AT_TURN_M + TURN_PASSED_M ? [...given, { distanceAlongGeometry: AT_TURN_M }] : given;
+}
 
 export class Guide {
   #line;
@@ -27,7 +42,7 @@ export class Guide {
     let walked = 0;
     this.#steps = steps.map((step) => {
       walked += step.distance * scale;
-      return { ...step, ends: walked };
+      return { ...step, ends: walked, announcements: announcementsOf(step) };
     });
   }
 
@@ -66,14 +81,23 @@ export class Guide {
     return step ? { maneuver: this.#steps[this.#current + 1].maneuver, metres: Math.max(0, step.ends - this.#along) } : null;
   }
 
+  /** The next maneuver in words, with its distance unless the walker is there. */
+  get nextInWords() {
+    const { next } = this;
+    const instruction = next?.maneuver.instruction ?? "";
+    return next && next.metres > AT_TURN_M + TURN_PASSED_M
+      ? t("turn_ahead", { distance: distance(next.metres), instruction })
+      : instruction;
+  }
+
   /** Return the spoken announcement that is due now, or null. Each announcement is returned only once. @returns {string | null} */
   takeAnnouncement() {
     const metres = this.next?.metres ?? 0;
-    const due = this.#steps[this.#current]?.voiceInstructions?.findLast((voice) => voice.distanceAlongGeometry + TURN_PASSED_M >= metres);
+    const due = this.#steps[this.#current]?.announcements.findLast((voice) => voice.distanceAlongGeometry + TURN_PASSED_M >= metres);
     if (!due || this.isOffRoute || this.#spoken.has(due)) {
       return null;
     }
     this.#spoken.add(due);
-    return due.announcement;
+    return (due.distanceAlongGeometry - metres < OUTDATED_M && due.announcement) || this.nextInWords;
   }
 }

@@ -1,8 +1,25 @@
 // @ts-check
-// Keep the open alert across page loads. It is stored twice: IndexedDB can fail, and the service worker has no localStorage.
+// Classify the walker's alert, and keep it across page loads.
+// It is stored twice: IndexedDB can fail, and the service worker has no localStorage.
 
+import { now } from "./clock.js";
 import { recall, remember } from "./preferences.js";
 import { read, write } from "./store.js";
+
+/** A contact's all-clear is provisional for this long. */
+const PROVISIONAL_MS = 3600000;
+
+/** @param {any} alert */
+export const isUnconfirmed = (alert) => ["sending", "unsent"].includes(alert?.state);
+/** @param {any} alert */
+export const isOpen = (alert) => isUnconfirmed(alert) || ["countdown", "active", "acknowledged"].includes(alert?.state);
+
+/**
+ * Return whether the page still follows an alert. A silent one outlasts a contact's all-clear, because the walker may still be hiding.
+ * @param {any} alert
+ */
+export const isFollowed = (alert) =>
+  isOpen(alert) || Boolean(alert?.silent && alert.closed_by && now() - Date.parse(alert.ended_at) < PROVISIONAL_MS);
 
 /** @param {object | null} alert null removes the stored alert. */
 export function storeAlert(alert) {

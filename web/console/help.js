@@ -11,9 +11,10 @@ import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { showDialog } from "./dialog.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
-import { drawEmergencyLinks, knownContacts } from "./emergency.js";
-import { storeAlert, storedAlert } from "./help-store.js";
-import { explanation, headline, isOfWatch, recipient } from "./help-words.js";
+import { drawEmergencyLinks, refreshHelp } from "./emergency.js";
+import { isFollowed, isOpen, isUnconfirmed, storeAlert, storedAlert } from "./help-store.js";
+import { drawBar, drawDialog } from "./help-view.js";
+import { isOfWatch } from "./help-words.js";
 import { showHelpNearby } from "./nearby.js";
 import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, pointOf, USABLE_MS, whereAmI } from "./position.js";
@@ -21,14 +22,13 @@ import { preference, recall, remember } from "./preferences.js";
 import { person } from "./session.js";
 import { ring } from "./sound.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
-import { number, reason, t } from "./words.js";
+import { reason, t } from "./words.js";
 
 const POLL_MS = 2000;
 const FIND_MS = 10000;
 const FRESH_FIX_MS = 60000;
 /** If a call about an alert gets no response within this time, the page says so, although the request keeps running. */
 const SLOW_MS = 4000;
-const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
 
 /**
  * The current alert, as last returned by the server. Besides the server's states, this page uses its own: sending, unsent, withdrawn,
@@ -38,7 +38,6 @@ const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
  * @type {any}
  */
 let alert = null;
-let shownRecipients = "";
 let isPolling = false;
 let isEnding = false;
 /** The id of the last withdrawn SOS whose cancellation has reached the server. @type {unknown} */
@@ -51,19 +50,19 @@ let followUp = Promise.resolve();
 /** Settles once the newest SOS is in the queue, from which it can then be withdrawn. @type {Promise<unknown>} */
 let queuing = Promise.resolve();
 
-const isOpen = () => OPEN.includes(alert?.state);
-const isUnconfirmed = () => ["sending", "unsent"].includes(alert?.state);
+/** Return whether the walker has raised a silent SOS here, so that the page must make no sound and show no alert. */
+export const isHiding = () => Boolean(alert?.silent) && (isFollowed(alert) || Boolean(alert.isSent));
 
 /** @param {any} next */
 function show(next) {
   alert = next;
-  storeAlert(isOpen() ? alert : null);
+  storeAlert(isFollowed(alert) ? alert : null);
   draw();
 }
 
 /** Show the server's response, unless the walker has ended the alert or raised another meanwhile. @param {string} id @param {any} next */
 function update(id, next) {
-  if (alert?.alert_id === id && isOpen()) {
+  if (alert?.alert_id === id && isFollowed(alert)) {
     show({ ...alert, ...next });
   }
 }
@@ -74,11 +73,14 @@ function openDialog() {
   dialogById("help").showModal();
 }
 
-/** @param {import("./position.js").Fix | null} fix */
-function newCall(fix) {
+/**
+ * Return the arguments of an SOS. During a silent alert every further call is silent too, or the server would end the silence.
+ * @param {import("./position.js").Fix | null} fix
+ */
+function newCall(fix, silent = isHiding()) {
   const position = fix && { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy };
   const call = { alert_id: crypto.randomUUID(), raised_at: new Date(now()).toISOString(), journey_id: ownWalk()?.journey_id };
-  return { ...call, ...position, time_zone: phoneTimeZone() };
+  return { ...call, ...position, time_zone: phoneTimeZone(), ...(silent && { silent }) };
 }
 
 /**
@@ -92,7 +94,7 @@ async function addPosition(id, fix) {
   if (!fix || alert?.alert_id !== id || isEnding) {
     return;
   }
-  if (isUnconfirmed()) {
+  if (isUnconfirmed(alert)) {
     await outbox.amend(({ name, given }) => name === "raise_sos" && given.alert_id === id, {
       lon: fix.lon,
       lat: fix.lat,
@@ -108,7 +110,7 @@ async function addPosition(id, fix) {
 /** Show that the server has an SOS. The token of an ended session can send one, but not follow it. @param {string} id @param {any} answer */
 async function confirm(id, answer) {
   const next = (await person()) ? answer : { state: "signed_out", isSent: answer.told > 0 };
-  if (alert?.alert_id === id && (isUnconfirmed() || alert.state === "signed_out")) {
+  if (alert?.alert_id === id && (isUnconfirmed(alert) || alert.state === "signed_out")) {
     show({ ...alert, ...next });
   }
 }
@@ -131,25 +133,35 @@ async function sendSos(call) {
 }
 
 /** @param {string} id */
-const noteUnsent = (id) => isUnconfirmed() && update(id, { state: "unsent" });
+const noteUnsent = (id) => isUnconfirmed(alert) && update(id, { state: "unsent" });
 
-/** @param {"raise_sos" | "raise_drill"} name */
-export async function callForHelp(name = "raise_sos") {
-  const drill = name === "raise_drill";
-  // Until the countdown has ended, a second tap only reopens the dialog. After that, a tap sends another SOS, which notifies the contacts
-  // that help is still needed.
-  if (isOpen() && (drill || (!alert.drill && (isUnconfirmed() || alert.state === "countdown")))) {
-    openDialog();
+/** Stop what the page is saying, and close the dialogs that would give the walker away. */
+function hide() {
+  window.speechSynthesis?.cancel();
+  for (const id of ["help", "nearby", "warning"]) {
+    dialogById(id).close();
+  }
+}
+
+/** @param {"sos" | "silent" | "drill"} kind */
+export async function callForHelp(kind = "sos") {
+  const drill = kind === "drill";
+  const present = kind === "silent" ? hide : openDialog;
+  // Until the countdown has ended, a second tap sends nothing, unless it makes the SOS silent. After that, a tap sends another SOS, which
+  // notifies the contacts that help is still needed.
+  const isRepeated = (isUnconfirmed(alert) || alert?.state === "countdown") && !alert.drill && (kind !== "silent" || alert.silent);
+  if (isRepeated || (drill && (isOpen(alert) || isHiding()))) {
+    present();
     return;
   }
   const fix = lastFix(FRESH_FIX_MS) ?? (drill ? await whereAmI(1500) : null);
-  const call = newCall(fix);
-  const { alert_id } = call;
-  const isFirst = !isOpen() || alert.drill;
+  const call = newCall(fix, kind === "silent" || isHiding());
+  const { alert_id, raised_at, silent } = call;
+  const isFirst = !isOpen(alert) || alert.drill;
   // Nothing is awaited before the dialog opens, and a fault in drawing it cannot stop the SOS.
-  const sending = drill ? rpc(name, { ...call, accuracy_m: undefined }).then((answer) => update(alert_id, answer)) : sendSos(call);
-  show({ alert_id, raised_at: call.raised_at, state: "sending", drill, isHere: true, isKnownUnheard: isFirst && !navigator.onLine });
-  openDialog();
+  const sending = drill ? rpc("raise_drill", { ...call, accuracy_m: undefined }).then((answer) => update(alert_id, answer)) : sendSos(call);
+  show({ alert_id, raised_at, state: "sending", drill, silent, isHere: true, isKnownUnheard: isFirst && !navigator.onLine });
+  present();
   setTimeout(() => drill || noteUnsent(alert_id), SLOW_MS);
   const locating = fix || drill ? null : whereAmI(20000).catch(() => null);
   try {
@@ -169,15 +181,15 @@ export async function callForHelp(name = "raise_sos") {
 }
 
 async function poll() {
-  if (!isOpen() || isPolling || isEnding) {
+  if (!isFollowed(alert) || isPolling || isEnding) {
     return;
   }
   const { alert_id } = alert;
   alert.lacksPosition &&= !lastFix(FRESH_FIX_MS);
   // A poll can overtake the SOS. Its "not found" then says nothing about the alert, even if it arrives after the SOS was confirmed.
-  const wasConfirmed = !isUnconfirmed();
+  const wasConfirmed = !isUnconfirmed(alert);
   isPolling = true;
-  const slow = setTimeout(() => isUnconfirmed() || update(alert_id, { isStale: true }), SLOW_MS);
+  const slow = setTimeout(() => isUnconfirmed(alert) || update(alert_id, { isStale: true }), SLOW_MS);
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false, needsSignIn: false });
     if (alert?.ended_at && alert.isHere && !alert.drill) {
@@ -188,14 +200,14 @@ async function poll() {
       openDialog();
     }
   } catch (error) {
-    if (error.status === 401 && isUnconfirmed()) {
+    if (error.status === 401 && isUnconfirmed(alert)) {
       update(alert_id, { state: "signed_out" });
     } else if (error.status === 401) {
       const hasBegun = alert?.state === "countdown" && Date.parse(alert.told_from) < now();
       update(alert_id, { needsSignIn: true, ...(hasBegun && { state: "active" }) });
     } else if (wasConfirmed) {
-      update(alert_id, error.code === "SR090" ? { state: "resolved" } : { isStale: true });
-    } else if (isUnconfirmed() && now() - Date.parse(alert.raised_at) > SLOW_MS) {
+      update(alert_id, error.code === "SR090" ? { state: "resolved", closed_by: null } : { isStale: true });
+    } else if (isUnconfirmed(alert) && now() - Date.parse(alert.raised_at) > SLOW_MS) {
       update(alert_id, { state: "unsent" });
     }
   } finally {
@@ -209,14 +221,14 @@ async function poll() {
  * checks of the walk, by a tracker app or on another device.
  */
 async function findAlert() {
-  if (isOpen() || !(await person())) {
+  if (isOpen(alert) || !(await person())) {
     return;
   }
   try {
     const [found] = (await rpc("who_can_see_me")).alerts;
     const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
     const stored = status && (alert?.isSent ? alert : await storedAlert());
-    if (OPEN.includes(status?.state) && !isOpen()) {
+    if (isOpen(status) && !isOpen(alert)) {
       const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
       const isOfOwnWalk = [tracking.walk, tracking.ended].some(
         (walk) => walk && !walk.isElsewhere && walk.journey_id === status.journey_id,
@@ -261,7 +273,7 @@ async function end(name) {
   }
   isEnding = true;
   const slow = setTimeout(() => {
-    if (isOpen()) {
+    if (isOpen(alert)) {
       openDialog();
       say(byId("help-trouble"), t("help_not_ended"));
     }
@@ -269,14 +281,14 @@ async function end(name) {
   try {
     // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
     // code that is required to cancel. Only the server can check that code.
-    if (isUnconfirmed() && !recall("hasCode")) {
+    if (isUnconfirmed(alert) && !recall("hasCode")) {
       await queuing;
       await outbox.withdrawSos(alert_id, said_at);
       show({ alert_id, state: "withdrawn" });
     } else {
       await followUp;
       show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false, needsSignIn: false });
-      if (isOpen()) {
+      if (isOpen(alert)) {
         openDialog();
         say(byId("help-trouble"), t("help_goes_on"));
         return;
@@ -302,61 +314,13 @@ async function end(name) {
 }
 
 function draw() {
-  const isConfirmed = isOpen() && !isUnconfirmed();
-  const canBeSafe = isConfirmed && alert.state !== "countdown";
-  byId("alert-bar").hidden = !isOpen();
-  byId("sos").dataset.state = isOpen() && !isOfWatch(alert) ? alert.state : "";
+  drawBar(alert);
+  byId("sos").dataset.state = isHiding() || (isOpen(alert) && !isOfWatch(alert)) ? alert.state : "";
   drawEmergencyLinks();
   refreshLocalFacts().then(drawEmergencyLinks);
-  if (!alert) {
-    return;
+  if (alert) {
+    drawDialog(alert, alert.state === "withdrawn" && alert.alert_id === cancelledId);
   }
-  const secondsLeft = alert.state === "countdown" ? Math.ceil((Date.parse(alert.told_from) - now()) / 1000) : 0;
-  const recipients = canBeSafe ? (alert.recipients ?? []) : [];
-  byId("help").dataset.state = alert.state;
-  // Style a drill differently, so that it does not look like a real alert or prompt a call to the police.
-  for (const id of ["help", "alert-bar"]) {
-    byId(id).classList.toggle("practice", Boolean(alert.drill));
-  }
-  say(byId("help-drill"), alert.drill ? t("help_drill") : "");
-  say(byId("help-count"), secondsLeft > 0 ? number(secondsLeft) : "");
-  say(byId("help-state"), headline(alert));
-  say(byId("help-more"), alert.state === "withdrawn" && alert.alert_id === cancelledId ? "" : explanation(alert));
-  say(byId("alert-open"), alert.drill ? `${t("drill")}: ${headline(alert)}` : headline(alert));
-  byId("cancel-code-field").hidden = !isOpen() || !recall("hasCode");
-  byId("help-safe").hidden = byId("alert-safe").hidden = !canBeSafe;
-  byId("help-cancel").hidden = !isOpen() || canBeSafe;
-  const signIn = t(isOpen() || alert.isSent ? "sign_in" : "sign_in_to_alert");
-  say(byId("help-sign-in"), alert.state === "signed_out" || alert.needsSignIn ? signIn : "");
-  const isUnheard = canBeSafe && (!alert.told || alert.nobody_reached);
-  byId("help-text").hidden = !(alert.isStale || alert.needsSignIn || ["unsent", "signed_out", "failed"].includes(alert.state) || isUnheard);
-  if (JSON.stringify(recipients) !== shownRecipients) {
-    shownRecipients = JSON.stringify(recipients);
-    byId("help-told").replaceChildren(...recipients.map(recipient));
-  }
-}
-
-/** Cache the data that an SOS needs when the phone is offline: the contacts' phone numbers, and whether cancelling requires a code. */
-export async function refreshHelp() {
-  try {
-    const [contacts, settings, unreachable] = await Promise.all([
-      rpc("my_contacts"),
-      rpc("my_alert_settings"),
-      rpc("my_unreachable_addresses"),
-    ]);
-    const accepted = contacts.filter(({ state }) => state === "accepted");
-    remember(
-      "contacts",
-      accepted.map(({ name, channel, address }) => ({ name, phone: channel === "sms" ? address : null })),
-    );
-    const invited = contacts.filter(({ state }) => state === "invited").map(({ name }) => name);
-    remember("invited", invited);
-    remember("hasCode", settings.has_code);
-    remember("unreachable", unreachable);
-  } catch {
-    // If the requests fail, keep the previously cached data.
-  }
-  return knownContacts();
 }
 
 /** Hide the current alert and remove it from the browser's storage. This is called when the person signs out. */
@@ -364,6 +328,7 @@ export const forgetAlert = () => show(null);
 
 export async function beginHelp() {
   byId("sos").onclick = () => callForHelp();
+  byId("silent-sos").onclick = () => callForHelp("silent");
   byId("alert-open").onclick = openDialog;
   byId("help-cancel").onclick = () => end("cancel_sos");
   byId("help-safe").onclick = byId("alert-safe").onclick = () => end("resolve_alert");
@@ -373,12 +338,18 @@ export async function beginHelp() {
     }
   };
   byId("help-nearby").onclick = showHelpNearby;
-  byId("help-close").onclick = () => dialogById("help").close();
+  byId("help-close").onclick = () => {
+    dialogById("help").close();
+    // She has read why her silent SOS failed, so the bar need not say so any longer.
+    if (alert?.silent && !isHiding()) {
+      forgetAlert();
+    }
+  };
   byId("nearby-close").onclick = () => dialogById("nearby").close();
   byId("help-sign-in").onclick = async () => {
-    const { drill, isSent = isOpen() } = alert;
+    const { drill, silent, isSent = isOpen(alert) } = alert;
     if ((await askToSignIn(t(isSent ? "help_needs_sign_in" : "sos_why"))) && !isSent) {
-      await callForHelp(drill ? "raise_drill" : "raise_sos");
+      await callForHelp(drill ? "drill" : silent ? "silent" : "sos");
     }
   };
   let previous = null;
@@ -400,25 +371,25 @@ export async function beginHelp() {
   });
   addEventListener("online", () => update(alert?.alert_id, { isKnownUnheard: false }));
   // Only the device that the walker carries may send positions. A computer left open at home would send the contacts there.
-  beginAlertPositions(() => isOpen() && !isUnconfirmed() && alert.isHere && !alert.drill);
+  beginAlertPositions(() => isOpen(alert) && !isUnconfirmed(alert) && alert.isHere && !alert.drill);
   let hadEnded = false;
   onTracking(() => {
     if (tracking.watch?.state === "alarm" && alert?.alert_id !== tracking.watch.alert_id) {
       findAlert();
     }
     // Ending the walk does not end an open alert, so open the dialog, in which the walker can end the alert too.
-    if (tracking.ended && !hadEnded && isOpen()) {
+    if (tracking.ended && !hadEnded && isOpen(alert) && !alert.silent) {
       openDialog();
     }
     hadEnded = tracking.ended !== null;
   });
-  setInterval(() => (isOpen() || dialogById("help").open) && draw(), 500);
+  setInterval(() => (isOpen(alert) || alert?.silent || dialogById("help").open) && draw(), 500);
   setInterval(poll, POLL_MS);
   setInterval(() => document.hidden || findAlert(), FIND_MS);
   document.addEventListener("visibilitychange", () => document.hidden || findAlert());
   currentCity().then(draw);
   const stored = await storedAlert();
-  if (!alert && OPEN.includes(stored?.state)) {
+  if (!alert && isFollowed(stored)) {
     show(stored);
   }
   draw();

@@ -2,9 +2,6 @@
 // The maneuvers of a route. A search brings guidance only for the safest route. Until that of another route has arrived, its plain steps
 // stand in, so that a walker without a network still has directions.
 
-import { language } from "./words.js";
-
-const ANNOUNCE_M = 15;
 /** How a plain step words a turn, and OSRM's prefix for it. */
 const SHARPNESS = { bear: "slight ", turn: "", "turn sharply": "sharp " };
 
@@ -15,7 +12,7 @@ export const lacksGuidance = (walk) => Boolean(walk?.search && !walk.guidance);
 export const maneuvers = (walk) =>
   lacksGuidance(walk) ? fromPlainSteps(walk.steps) : (walk?.guidance?.legs.flatMap(({ steps }) => steps) ?? []);
 
-/** Convert the plain steps of `safe_routes`. They are in English, so a voice of another language does not read them. @param {any[]} steps */
+/** Convert the plain steps of `safe_routes`. They are in English. @param {any[]} steps */
 function fromPlainSteps(steps) {
   const all = [...steps, { instruction: "Arrive at your destination", metres: 0, risk: null }];
   return all.map(({ instruction, metres, risk }, i) => {
@@ -25,7 +22,6 @@ function fromPlainSteps(steps) {
       distance: metres,
       risk,
       maneuver: { type: next ? "turn" : "arrive", modifier: turn ? SHARPNESS[turn[1]] + turn[2] : "straight", instruction },
-      voiceInstructions: next && language === "en" ? [{ distanceAlongGeometry: ANNOUNCE_M, announcement: next.instruction }] : [],
     };
   });
 }

@@ -10,6 +10,7 @@ import { byId, inputById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
+import { isHiding } from "./help.js";
 import { lacksGuidance, maneuvers } from "./maneuvers.js";
 import { bestFix, lastFix } from "./position.js";
 import { preference, recall, remember, setPreference } from "./preferences.js";
@@ -42,14 +43,26 @@ let guidedFix = null;
  */
 let proposed = null;
 let isFollowing = true;
-let wasOffRoute = false;
+/** What the banner said last in place of a turn. */
+let shownNotice = "";
 let shownDeadline = "";
 let guidanceTimer = 0;
 
-/** @param {string | null} text */
+/** Give a direction to the screen reader and the voice. Both would give away a walker who is hiding. @param {string | null} text */
+function announce(text) {
+  if (text && !isHiding()) {
+    // A new node is announced even if it repeats the last text.
+    byId("turn-spoken").replaceChildren(text);
+    speak(text);
+  }
+}
+
+/** @param {string} text */
 function speak(text) {
-  // Stay silent after an SOS, because the walker may be hiding.
-  if (text && preference("speech") && !byId("sos").dataset.state && "speechSynthesis" in window) {
+  // Plain steps are in English, which a voice of another language cannot read.
+  const isForeign = !shownNotice && language !== "en" && lacksGuidance(tracking.walk?.route);
+  // Stay silent after any SOS, because the walker may be hiding.
+  if (preference("speech") && !isForeign && !byId("sos").dataset.state && "speechSynthesis" in window) {
     speechSynthesis.cancel();
     speechSynthesis.speak(Object.assign(new SpeechSynthesisUtterance(text), { lang: language }));
   }
@@ -82,7 +95,8 @@ function drawTurn(guide, walk) {
   byId("turn").dataset.kind = isAsking ? "question" : isLast ? "arrive" : "turn";
   byId("turn-arrow").style.rotate = `${ARROW_DEGREES[next?.maneuver.modifier] ?? 0}deg`;
   say(byId("turn-distance"), isAsking || isThere || !next ? "" : distance(next.metres));
-  say(byId("turn-text"), isAsking ? question : isThere ? t("at_destination") : isLast ? walk.to?.name : next?.maneuver.instruction);
+  const notice = isAsking ? question : isThere ? t("at_destination") : "";
+  say(byId("turn-text"), notice || (isLast ? walk.to?.name : next?.maneuver.instruction));
   const ignoresOptions = Boolean(guide) && !isThere && isOutdated(walk.route);
   say(byId("way-outdated"), ignoresOptions ? t("route_outdated") : "");
   byId("reroute").hidden = !isAsking && !ignoresOptions;
@@ -94,8 +108,9 @@ function drawTurn(guide, walk) {
       ? ""
       : `${minutes(guide.metresLeft / (preference("pace") ?? PACES.usual))} · ${distance(guide.metresLeft)}`,
   );
-  speak(isOffRoute && !wasOffRoute ? t("off_route") : (guide?.takeAnnouncement() ?? null));
-  wasOffRoute = isOffRoute;
+  const news = [guide?.takeAnnouncement(), notice !== shownNotice && notice];
+  shownNotice = notice;
+  announce(news.filter(Boolean).join(" "));
 }
 
 /** @param {import("./tracking.js").Walk} walk */
@@ -149,6 +164,7 @@ function draw() {
   if (!walk) {
     if (guidedLine) {
       guide = guidedLine = proposed = null;
+      byId("turn-spoken").textContent = shownNotice = "";
     }
     byId("turn").hidden = byId("link-field").hidden = true;
     return;
@@ -302,7 +318,7 @@ export function beginNavigation() {
     setPreference("speech", !preference("speech"));
     byId("speech").setAttribute("aria-pressed", String(preference("speech")));
     speechSynthesis.cancel();
-    speak(byId("turn-text").textContent);
+    speak(shownNotice || (guide?.nextInWords ?? ""));
   };
   addEventListener("online", addGuidance);
   onTracking(draw);

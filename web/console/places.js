@@ -130,9 +130,11 @@ export class PlaceField {
   #choose(result) {
     const { name, lon, lat } = result;
     this.set({ name, lon, lat }, result);
-    // On a touch screen, drop the focus to close the on-screen keyboard.
-    if (matchMedia("(pointer: coarse)").matches) {
-      this.#input.blur();
+    // On a touch screen, move the focus out of the input to close the on-screen keyboard. It stays on the field for a screen reader.
+    const field = this.#input.parentElement;
+    if (field && document.activeElement === this.#input && matchMedia("(pointer: coarse)").matches) {
+      field.tabIndex = -1;
+      field.focus({ preventScroll: true });
     }
   }
 

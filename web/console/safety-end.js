@@ -4,8 +4,8 @@
 import { rpc } from "./call.js";
 import { SafeRouteError } from "./client.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
+import { refreshHelp } from "./emergency.js";
 import { onSubmit } from "./forms.js";
-import { refreshHelp } from "./help.js";
 import { accountRequest, addressArgument } from "./own-account.js";
 import { remember } from "./preferences.js";
 import { has, t } from "./words.js";

@@ -6,8 +6,8 @@ import { SafeRouteError } from "./client.js";
 import { now } from "./clock.js";
 import { rpcWithCode } from "./codes.js";
 import { byId, inputById, make, say } from "./dom.js";
+import { refreshHelp } from "./emergency.js";
 import { attempt, onSubmit } from "./forms.js";
-import { refreshHelp } from "./help.js";
 import { preference, setPreference } from "./preferences.js";
 import { clock, t } from "./words.js";
 

@@ -36,9 +36,9 @@ types() {
     tsc --allowJs --noEmit --strict --noImplicitAny false --useUnknownInCatchVariables false --skipLibCheck \
         --typeRoots lint "$@" || status=1
 }
-types --target es2023 --module esnext --moduleResolution bundler --lib es2023,dom,dom.iterable "${modules[@]}"
-# A page behind a link is shared.js and one more script, and may use only the library of ECMAScript 5.
+types --target es2023 --module esnext --moduleResolution bundler --lib es2023,dom,dom.iterable recheck.js "${modules[@]}"
+# A page behind a link is recheck.js, shared.js and one more script, and may use only the library of ECMAScript 5.
 for script in "${inline[@]}"; do
-    [ "$script" = shared.js ] || types --target es5 --lib es5,dom shared.js "$script"
+    [[ $script =~ ^(recheck|shared)\.js$ ]] || types --target es5 --lib es5,dom recheck.js shared.js "$script"
 done
 exit $status

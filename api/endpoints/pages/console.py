@@ -128,7 +128,7 @@ def _csp_sources(page: str, tag: str) -> str:
 
 def _service_worker(files: WebFiles) -> Route:
     """Return the service worker's route. It is at the root so that its scope covers all pages."""
-    shared = map(files.address, ("look.css", "taps.js"))
+    shared = map(files.address, ("look.css", "taps.js", "focus.js", "recheck.js"))
     kept = [*(f"/{name}" for name in CONSOLE), *shared, *files.of("console")]
     worker = files.address("console/worker.js")
     script = f'import {{ serve }} from "{worker}";\nserve({json.dumps(kept)});\n'

@@ -79,7 +79,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     assert page.context.browser is not None
     friend = await page.context.browser.new_page()
     await friend.goto(await link.input_value())
-    await expect(friend.get_by_role("status")).to_have_text("Still walking, all is well so far.")
+    await expect(friend.get_by_role("status")).to_have_text("Still walking.")
     await phone.set_geolocation({"longitude": -77.034, "latitude": 38.901})
     await expect(friend.locator("#position")).to_contain_text("38.90100, -77.03400")
     await expect(page.locator(".mark-here.heading")).to_be_visible()
@@ -93,7 +93,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     walk = Walk(person=str(person))
     number = somebody_agrees(town, walk)
     await page.evaluate("localStorage['saferoute.countdown'] = 0")
-    await page.get_by_role("button", name="SOS").click()
+    await page.get_by_role("button", name="SOS: alert").click()
     dialog = page.get_by_role("dialog")
     await expect(dialog.get_by_role("heading")).to_have_text("We are alerting your contacts")
     await expect(dialog.get_by_role("listitem")).to_contain_text("Mum")

@@ -38,6 +38,7 @@ from tests.support.serving import bearer
 from tests.support.waiting import eventually
 
 OFFERED = """() => [...document.querySelectorAll("main button, dialog button")]
+  .filter((button) => !button.matches(".dialog-sos"))
   .filter((button) => button.checkVisibility({visibilityProperty: true}) && !button.disabled)
   .map((button) => button.ariaLabel ?? button.textContent.trim())"""
 STEPPERS = ("Earlier", "Later")

@@ -79,7 +79,7 @@ async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone:
         town.one("select user_id from core.journeys order by started_at desc limit 1")
     )
     await phone.tap("Speak the directions")
-    assert await page.locator("#turn-text").text_content() in await page.evaluate("signals")
+    assert await page.locator("#turn-text").text_content() in await page.evaluate("signals.at(-1)")
     await page.get_by_role("link", name="Contacts").click()
     await expect(page.locator("#walk-bar")).to_contain_text("Walking to")
     async with page.expect_response(lambda sent: "38.9002" in (sent.request.post_data or "")):

@@ -30,7 +30,7 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     await expect(page.locator("#arrival")).to_contain_text("GMT+9")
 
     town.moves(walk, battery_pct=41)
-    await expect(state).to_have_text("Still walking, all is well so far.")
+    await expect(state).to_have_text("Still walking.")
     await expect(page.locator("#position")).to_have_text("38.90000, -77.03000")
     await expect(page.locator("#age")).to_contain_text("just now, at ")
     # Date the position 25 s ahead, so that the move implies a plausible speed.

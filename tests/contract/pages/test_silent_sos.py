@@ -1,0 +1,137 @@
+"""The console's silent SOS, which must not give the walker away."""
+
+import asyncio
+
+from playwright.async_api import expect
+
+from tests.contract.pages.steps import (
+    ALARM_LINK,
+    SOS,
+    START,
+    alerts,
+    assert_followed,
+    leave_route,
+    set_out,
+    settle_in,
+    wake,
+)
+from tests.contract.pages.taps import DIALOG, double_tap
+from tests.support.console import Phone
+from tests.support.served_town import Town
+from tests.support.waiting import eventually
+
+SILENT = "Silent SOS"
+REPLY = "select tasks.note_reply('twilio', %s, %s)"
+CALLS = """
+select coalesce(array_agg(e.content -> 'silent' = 'true' order by e.number), '{}')
+from core.alert_events as e inner join core.alerts as a using (alert_id)
+where a.user_id = %s and e.content ? 'silent'
+"""
+
+
+async def expect_calls(town: Town, phone: Phone, *silent: bool) -> None:
+    """Wait until the server has these presses, each of which was silent or not."""
+    await asyncio.to_thread(eventually, lambda: town.one(CALLS, phone.walker.person) == [*silent])
+
+
+async def press_silently(phone: Phone) -> None:
+    """Raise a silent SOS without a countdown, and wait until the screen shows nothing of it."""
+    await phone.page.evaluate("localStorage['saferoute.countdown'] = 0")
+    await double_tap(phone.button(SILENT), until="#alert-open:text-is('Sent')")
+    await phone.check("silent-sent")
+    await expect(phone.page.locator("#alert-bar")).to_be_hidden()
+
+
+async def test_one_tap_raises_it_and_the_phone_stays_silent(town: Town, phone: Phone) -> None:
+    page = phone.page
+    number = await set_out(town, phone, "screen")
+    await phone.tap("Speak the directions")
+    await page.evaluate("signals.length = 0")
+    await press_silently(phone)
+    await expect_calls(town, phone, True)
+    link = town.one(ALARM_LINK, number)
+
+    # Her silence outlasts a contact's all-clear.
+    town.call("resolve_by_link", phone.walker, token=link.partition("#")[2], news=1)
+    await expect(page.locator("#help")).to_have_attribute("data-state", "resolved")
+    await leave_route(town, phone)
+    assert await page.evaluate("signals") == []
+    await expect(page.locator("#turn-spoken")).not_to_contain_text("left the route")
+    await expect(page.locator(DIALOG)).to_have_count(0)
+    await phone.check("silent-walking")
+
+    town.one(REPLY, number, "NOT SAFE")
+    await page.reload()
+    await expect(page.locator("#help")).to_have_attribute("data-state", "active")
+    await expect(page.locator("#alert-bar")).to_be_hidden()
+    await phone.tap("More")
+    await phone.button("End the walk").click()
+    await expect(page.locator("#ended")).to_be_visible()
+    await expect(page.locator(DIALOG)).to_have_count(0)
+    await assert_followed(town, phone, 38.9011)
+    await page.goto(link)
+    await expect(page.locator("#next")).to_contain_text("may be hiding")
+
+
+async def test_a_late_position_and_the_red_button_keep_it_silent(town: Town, phone: Phone) -> None:
+    settle_in(town, phone.walker)
+    await phone.page.add_init_script("""{
+      const {geolocation} = navigator, locate = geolocation.getCurrentPosition.bind(geolocation);
+      const hasSignal = new Promise((resolve) => { window.findSatellites = resolve; });
+      geolocation.getCurrentPosition = (...given) => hasSignal.then(() => locate(...given));
+      geolocation.watchPosition = () => 0;
+    }""")
+    await phone.move(*START)
+    await phone.sign_in()
+    await press_silently(phone)
+    await phone.page.evaluate("findSatellites()")
+    await expect_calls(town, phone, True, True)
+    await phone.tap(SOS)
+    await expect_calls(town, phone, True, True, True)
+    await expect(phone.page.locator("#help")).to_contain_text("This SOS is silent")
+    await phone.check("silent-opened")
+    await phone.tap("I am safe")
+    await expect(phone.page.locator("#help")).to_contain_text("The alert is over")
+
+
+async def test_it_can_be_cancelled_during_the_countdown(town: Town, phone: Phone) -> None:
+    settle_in(town, phone.walker)
+    town.call("set_alert_settings", phone.walker, countdown_s=60)
+    await phone.sign_in()
+    await phone.tap(SILENT)
+    await expect(phone.page.locator("#help")).to_have_attribute("data-state", "countdown")
+    await phone.check("silent-countdown")
+    await phone.tap("Sending. Tap to cancel.")
+    await phone.tap("Cancel SOS")
+    await expect(phone.page.locator("#help")).to_contain_text("Alert cancelled")
+    assert alerts(town, phone) == ["cancelled"]
+
+
+async def test_it_silences_an_sos_that_has_just_begun(town: Town, phone: Phone) -> None:
+    settle_in(town, phone.walker)
+    town.call("set_alert_settings", phone.walker, countdown_s=60)
+    await phone.move(*START)
+    await phone.sign_in()
+    box = await phone.button(SILENT).bounding_box()
+    await phone.tap(SOS)
+    await expect(phone.page.locator("#help-count")).to_be_visible()
+    await phone.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    await expect(phone.page.locator(DIALOG)).to_have_count(0)
+    silent = "select bool_and(is_silent) from core.alerts where user_id = %s"
+    await asyncio.to_thread(eventually, lambda: town.one(silent, phone.walker.person))
+
+
+async def test_she_is_told_if_it_has_not_got_through(town: Town, phone: Phone) -> None:
+    page = phone.page
+    settle_in(town, phone.walker)
+    await phone.sign_in()
+    await page.evaluate("localStorage['saferoute.countdown'] = 0")
+    await expect(phone.button("Sign out")).to_be_visible()
+    await page.context.set_offline(True)
+    await phone.tap(SILENT)
+    await expect(page.locator("#alert-bar")).to_contain_text("Not delivered")
+    await phone.check("silent-unsent")
+    await page.context.set_offline(False)
+    await wake(page)
+    await expect_calls(town, phone, True)
+    await expect(page.locator("#alert-bar")).to_be_hidden()
