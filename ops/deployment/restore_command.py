@@ -110,7 +110,7 @@ def _way(to: str) -> Way:
 
 
 def _start_copy(way: Way) -> None:
-    recovery.archive_up_to(way)
+    recovery.archive_up_to(pgbackrest.open_repository(), way)
     copy = beside.start(pgbackrest.open_repository(), way)
     typer.echo(
         f"A read-only copy of {copy.moment} runs on 127.0.0.1:{copy.server.port}.\n"
@@ -171,7 +171,7 @@ def _save(to: str, file: Path) -> None:
         carry_over.save(_servers(), recovery.parse(to, now) or now, file)
         carry_over.plan(file, ()).show()
     else:
-        recovery.archive_up_to(way := _way(to))
+        recovery.archive_up_to(pgbackrest.open_repository(), way := _way(to))
         carry_over.save(_servers(), way.since, file)
         _show_for_cluster(way, carry_over.plan(file, ()))
     typer.echo(f"After the restore, run `saferoute restore --apply {file}`.")

@@ -10,12 +10,12 @@ from ops.shared.errors import OperatorError
 
 
 @contextmanager
-def locked(folder: Path, refusal: str) -> Iterator[None]:
-    """Lock a folder. Raise OperatorError(refusal) if another process has locked it."""
+def locked(folder: Path, refusal: str | None) -> Iterator[None]:
+    """Lock a folder. If it is locked, raise OperatorError(refusal), or wait if that is None."""
     descriptor = os.open(folder, os.O_RDONLY)
     try:
         try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            fcntl.flock(descriptor, fcntl.LOCK_EX | (fcntl.LOCK_NB if refusal else 0))
         except BlockingIOError:
             raise OperatorError(refusal) from None
         yield

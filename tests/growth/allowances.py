@@ -71,5 +71,6 @@ SCHEDULED = {
     "archive_wal": [],
     # A backup copies the database's files, and so grows with them.
     "backup": [],
+    "backup_if_due": [],
 }
 """The work of each scheduled task that is not simply the function `tasks.NAME`."""

@@ -2,6 +2,9 @@
 
 import logging
 import signal
+from contextlib import suppress
+
+import psycopg
 
 from common.settings import settings
 from worker.app import app
@@ -46,6 +49,19 @@ def backup() -> None:
     """Back up the database, if backups are configured on this machine."""
     if settings().backup_config is not None:
         _saferoute("backup", timeout_s=6500)
+
+
+@app.task(name="backup_if_due", time_limit=6600)
+def backup_if_due() -> None:
+    """Examine the backups if it is time, and make one after a promotion, a gap or a failure."""
+    if settings().backup_config is None:
+        return
+    is_due = False
+    # An outage is logged by the other tasks, and a wrong password by the nightly backup.
+    with suppress(psycopg.Error), psycopg.connect(settings().admin_conninfo) as connection:
+        ((is_due,),) = connection.execute("select is_due from ops.backups")
+    if is_due:
+        _saferoute("backup", "--due", timeout_s=6500)
 
 
 def _saferoute(*words: str, timeout_s: float) -> None:

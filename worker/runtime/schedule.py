@@ -59,5 +59,6 @@ ENTRIES = {
     # The backup is scheduled after `maintain`, which creates new partitions and retires expired
     # ones.
     "backup": _entry("backup", "bulk", crontab(hour=4, minute=40), 12 * 3600),
+    "backup_if_due": _entry("backup_if_due", "bulk", crontab(), 60),
     "maintain": _entry("maintain", "bulk", crontab(hour=3, minute=20), 12 * 3600),
 }

@@ -3,18 +3,17 @@
 import re
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
 
-import psycopg
 import typer
 
-from common.settings import settings
 from ops.database.backups import health as backup_health
-from ops.database.backups import passphrase, pgbackrest, timelines
+from ops.database.backups import notes, passphrase, pgbackrest, timelines
 from ops.database.backups.health import megabytes
 from ops.database.backups.pgbackrest import Backup, BackupError, Repository
+from ops.database.backups.timelines import shown
 from ops.shared import console, logins
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
@@ -44,6 +43,14 @@ def backup(
             help="First change the passphrase of all backups to SAFEROUTE_BACKUP_PASSPHRASE.",
         ),
     ] = False,
+    due: Annotated[
+        bool,
+        typer.Option(
+            "--due",
+            help="Only make a backup if one is needed, as after a promotion. The platform runs "
+            "this by itself.",
+        ),
+    ] = False,
 ) -> None:
     """Make a backup: a full one once a week, otherwise an incremental one.
 
@@ -65,11 +72,9 @@ def backup(
     if repository.is_standby():
         typer.echo("No backup was made: this server is a standby, and backups run on the primary.")
         return
-    # Refuse to create the folder, because after a lost mount it would be on the wrong disk.
-    if missing := backup_health.missing_folder(repository):
-        raise OperatorError(missing)
-    repository.prepare()
-    made = make(repository, full=full)
+    made = catch_up(repository) if due else _attempt(repository, full=full, prepares=True)
+    if made is None:
+        return
     typer.echo(
         f"Backup {made.label}, {made.kind}: {megabytes(made.stored_bytes)} "
         f"of {megabytes(made.database_bytes)}, {(made.ended - made.began).total_seconds():.0f} s."
@@ -97,16 +102,25 @@ def list_backups(as_json: console.AsJson = False) -> None:
     ]
     console.show(rows, as_json)
     if not as_json and archive.backups:
-        last = archive.newest_segment_at
+        last, first = archive.newest_segment_at, shown(archive.backups[0].ended)
+        periods = _unreachable(archive)
         typer.echo(
-            f"You can restore to any time from {archive.backups[0].ended:%Y-%m-%d %H:%M:%S} UTC "
-            f"on. WAL was last archived at {last:%Y-%m-%d %H:%M:%S}."
+            f"You can restore to any time from {first} on{periods and ', except ' + periods}. "
+            + (f"WAL was last archived at {shown(last)}." if last else "No WAL is archived.")
         )
+
+
+def _unreachable(archive: timelines.Archive) -> str:
+    now = datetime.now(UTC)
+    return " and ".join(
+        f"after {shown(start)}" if end == now else f"between {shown(start)} and {shown(end)}"
+        for start, end in archive.unreachable(now).items()
+    )
 
 
 @app.command()
 def verify() -> None:
-    """Verify the checksum of every backup file.
+    """Verify the checksum of every backup file, and look for missing WAL.
 
     Intact files do not prove that a server can start from them, so test a restore now and then.
     """
@@ -119,6 +133,11 @@ def verify() -> None:
         raise OperatorError(
             "some backups are damaged: make a new one with `saferoute backup --full`"
         )
+    archive = timelines.read(repository)
+    if periods := _unreachable(archive):
+        typer.echo(f"WAL is missing, so you cannot restore to a time {periods}.")
+    if archive.backups and (gap := archive.way_to(datetime.now(UTC))[2]):
+        raise OperatorError(f"{gap}. Run `saferoute backup`.")
 
 
 @app.command()
@@ -128,7 +147,8 @@ def health(as_json: console.AsJson = False) -> None:
     Each problem comes with advice. For monitoring, the exit code is 0 if no problem is rated red, 1
     if one is, and 2 if the check itself failed. Red means that some point in time cannot be
     restored, now or soon: there is no backup from the last two days, the backup folder is missing
-    or too full for the next full backup, WAL is not being archived, or some WAL was dropped.
+    or too full for the next full backup, the last backup failed, WAL is not being archived, or some
+    WAL since the newest backup is missing.
     """
     found = backup_health.read(pgbackrest.open_repository())
     if as_json:
@@ -141,16 +161,74 @@ def health(as_json: console.AsJson = False) -> None:
         raise typer.Exit(1)
 
 
+def catch_up(repository: Repository) -> Backup | None:
+    """Examine the backups, note the result for `ops.backups`, and make a backup if one is needed.
+
+    Do nothing on a standby's host, or while another backup runs.
+    """
+    try:
+        with repository.lock():
+            if repository.is_standby():
+                return None
+    except OperatorError:
+        return None
+    if not _examine(repository):
+        return None
+    try:
+        return _attempt(repository)
+    finally:
+        _examine(repository)
+
+
+def _examine(repository: Repository) -> bool:
+    """Note the backups' problems, and return whether a backup is needed."""
+    try:
+        found = backup_health.read(repository)
+    except (OperatorError, OSError) as error:
+        found = backup_health.Health({})
+        found.add_problem("red", f"The backups cannot be examined: {error}")
+    if found.newest:  # A restore takes the note back too, and an older release noted no timeline.
+        notes.write(ended_at=found.newest.ended, timeline=found.newest.timeline)
+    notes.write(examined_at="now", state=found.state, problems=" ".join(found.problems) or None)
+    return found.needs_backup
+
+
+def _attempt(repository: Repository, *, full: bool = False, prepares: bool = False) -> Backup:
+    """Make a backup. Note a failure, so that the operator is told and the backup is repeated."""
+    try:
+        # Refuse to create the folder, because after a lost mount it would be on the wrong disk.
+        if missing := backup_health.missing_folder(repository):
+            raise OperatorError(missing)
+        if prepares:
+            repository.prepare()
+        return make(repository, full=full)
+    except OperatorError as error:
+        notes.write(failure=str(error).rstrip("."))
+        raise
+
+
 def make(repository: Repository, *, full: bool = False) -> Backup:
-    """Make a full or incremental backup, whichever is due, and return it."""
+    """Make a full or incremental backup, whichever is due, and return it.
+
+    Wait for a running backup, because the platform starts some by itself.
+    """
+    with repository.lock(waits=True):
+        _run(repository, full=full)
+        made = repository.backups()[-1]
+        notes.write(ended_at=made.ended, timeline=made.timeline, failure=None)
+    # Its end is rounded up to a whole second. Wait for that, so that every later moment is covered.
+    time.sleep(min(1, max(0, made.ended.timestamp() - time.time())))
+    return made
+
+
+def _run(repository: Repository, *, full: bool) -> None:
     known = repository.backups()
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
     kind = "full" if full or is_due else "incr"
     if kind == "full" and known:
         _require_room(repository, known)
-    title = f"Backing up ({'full' if kind == 'full' else 'what has changed'})"
-    with repository.lock(), watched(title) as watch:
+    with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:
         try:
             repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
         except BackupError as error:
@@ -159,19 +237,6 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
                 raise
             room = f"{repository.location} has {megabytes(free)} free"
             raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
-    made = repository.backups()[-1]
-    _record(made)
-    # Its end is rounded up to a whole second. Wait for that, so that every later moment is covered.
-    time.sleep(min(1, max(0, made.ended.timestamp() - time.time())))
-    return made
-
-
-def _record(made: Backup) -> None:
-    """Note the backup for /operate. The backup before an upgrade may find no table for that."""
-    with suppress(psycopg.Error), psycopg.connect(settings().admin_conninfo) as connection:
-        # A lost standby must not make the backup hang.
-        connection.execute("set local synchronous_commit = local; set local lock_timeout = '5s'")
-        connection.execute("update core.last_backup set ended_at = %s", [made.ended])
 
 
 def _require_room(repository: Repository, known: list[Backup]) -> None:

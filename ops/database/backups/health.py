@@ -9,7 +9,7 @@ from typing import Any
 import psycopg
 
 from common.settings import settings
-from ops.database.backups import passphrase, pgbackrest, timelines
+from ops.database.backups import notes, passphrase, pgbackrest, timelines
 from ops.database.backups.destination import Mirror
 from ops.database.backups.pgbackrest import Backup, Repository
 from ops.shared.errors import OperatorError
@@ -25,7 +25,8 @@ every minute, but transferring a full backup can take much longer.
 _PENDING_WAL_WARNING = 16
 """Warn that archiving is falling behind if this many WAL files (256 MB) are waiting."""
 _ARCHIVER = """
-select a.last_archived_time, a.last_failed_wal, a.last_failed_time,
+select a.last_archived_time, substring(a.last_archived_wal from '^[0-9A-F]{24}$'),
+    a.last_failed_wal, a.last_failed_time,
     coalesce(a.last_failed_time > coalesce(a.last_archived_time, '-infinity'), false),
     (select count(*) from pg_ls_archive_statusdir() where name like '%.ready'),
     current_setting('archive_mode'),
@@ -46,6 +47,9 @@ class Health:
     facts: dict[str, Any]
     problems: list[str] = field(default_factory=list)
     state: str = "green"
+    newest: Backup | None = None
+    needs_backup: bool = False
+    """Whether a backup is called for now, and has a chance to succeed."""
 
     def add_problem(self, state: str, sentence: str) -> None:
         """Record a problem whose severity `state` is "yellow" or "red". The overall state is the
@@ -57,13 +61,14 @@ class Health:
 
 def read(repository: Repository) -> Health:
     """Check the backups in the repository and the primary's WAL archiving."""
-    archive = timelines.read(repository)
+    # Ask the primary first, so that the listing has every segment that it calls archived.
+    with psycopg.connect(settings().admin_conninfo) as connection:
+        (row,) = connection.execute(_ARCHIVER)
+    last_at, last_wal, failed_wal, failed_at, is_failing, waiting, mode, identifier, *rest = row
+    segment, size = rest
+    archive, timeline = timelines.read(repository), int(segment[:8], 16)
     newest = archive.backups[-1] if archive.backups else None
     now = datetime.now(UTC)
-    with psycopg.connect(settings().admin_conninfo) as connection:
-        row = connection.execute(_ARCHIVER).fetchone()
-    assert row is not None
-    last_at, failed_wal, failed_at, is_failing, waiting, mode, identifier, segment, size = row
     found = Health(
         {
             "state": "",
@@ -74,7 +79,8 @@ def read(repository: Repository) -> Health:
             "WAL files that wait": waiting,
             "free bytes": free_bytes(repository),
             "next full backup bytes": full_backup_bytes(archive.backups, size),
-        }
+        },
+        newest=newest,
     )
     if missing := missing_folder(repository):
         found.add_problem("red", missing)
@@ -85,28 +91,22 @@ def read(repository: Repository) -> Health:
         )
         advice = mount if repository.folder else "Run"
         found.add_problem("red", f"There is no backup. {advice} `saferoute backup`.")
+        # A repository that was never prepared may be the empty folder below a lost mount.
+        found.needs_backup = bool(repository.owners()) and repository.knows_database()
     elif repository.owners()[-1].identifier != identifier % 2**64:
         found.add_problem(
             "red",
             f"{repository.location} belongs to another database. If PostgreSQL was just upgraded, "
             "run `saferoute backup`. Otherwise send this server's backups to an empty path.",
         )
-    elif newest.timeline > int(segment[:8], 16):
+    elif newest.timeline > timeline:
         found.add_problem(
             "red",
             f"{repository.location} is also used by a server that was restored from it, so a "
             "restore may bring back that server's data. Give each server a path of its own.",
         )
-    elif now - newest.ended > _TOO_OLD:
-        found.add_problem(
-            "red", f"The newest backup is {_days(now - newest.ended)} old. Run `saferoute backup`."
-        )
-    elif newest.is_damaged:
-        found.add_problem(
-            "red",
-            "The newest backup contains damaged pages. Look for checksum errors in PostgreSQL's "
-            "log, and check the database's disk.",
-        )
+    else:
+        _check_newest(found, archive, timeline, last_wal)
     _check_room(found, repository)
     if mismatch := passphrase.mismatch(repository):
         found.add_problem("red", mismatch)
@@ -126,13 +126,7 @@ def read(repository: Repository) -> Health:
         found.add_problem(
             "yellow", f"{waiting} WAL files are not backed up yet. Check the backup destination."
         )
-    if newest and (gaps := archive.gaps(newest)):
-        found.add_problem(
-            "red",
-            f"WAL was dropped before it was backed up, starting with {gaps[0].first}. You cannot "
-            f"restore to a time between {gaps[0].until:%H:%M:%S} UTC and the next backup. Run "
-            "`saferoute backup`.",
-        )
+    found.needs_backup &= mode == "on" and not is_failing
     if (mirror := Mirror(repository.config.parent)).is_set_up:
         found.facts["copied to the other machine"] = copied = mirror.copied_at
         if copied is None or now - copied > _MIRROR_TOO_OLD:
@@ -142,6 +136,40 @@ def read(repository: Repository) -> Health:
             )
     found.facts["state"] = found.state
     return found
+
+
+def _check_newest(
+    found: Health, archive: timelines.Archive, timeline: int, last_wal: str | None
+) -> None:
+    """Check the newest backup, and that a restore reaches the primary's last archived segment."""
+    newest, now = archive.backups[-1], datetime.now(UTC)
+    if newest.is_damaged:
+        found.add_problem(
+            "red",
+            "The newest backup contains damaged pages. Look for checksum errors in PostgreSQL's "
+            "log, and check the database's disk.",
+        )
+    reasons = []
+    if now - newest.ended > _TOO_OLD:
+        reasons.append(f"The newest backup is {_days(now - newest.ended)} old")
+    if failure := notes.failure():
+        reasons.append(f"The last attempt to back up failed ({failure})")
+    try:
+        base, followed, _ = archive.way_to(max(now, newest.ended))
+        if followed != timeline:
+            reasons.append(
+                f"A restore would follow timeline {followed}, but the primary is on {timeline}"
+            )
+        elif gap := archive.gap(base, timeline, last_wal):
+            reasons.append(str(gap))
+    except OperatorError:
+        reasons.append("No backup leads to the primary's present data")
+    for reason in reasons:
+        found.add_problem("red", f"{reason}. Run `saferoute backup`.")
+    # A new primary does not archive what the old one had left waiting. Damaged pages would be in
+    # the next backup too, so they are no reason to repeat it.
+    is_mendable = bool(reasons) and (not newest.is_damaged or now - newest.ended > _TOO_OLD)
+    found.needs_backup = is_mendable or newest.timeline < timeline
 
 
 def missing_folder(repository: Repository) -> str | None:

@@ -156,10 +156,10 @@ class Repository:
                 ) from error
             self.run("stanza-upgrade")  # Older backups stay until they expire.
 
-    def lock(self) -> contextlib.AbstractContextManager[None]:
+    def lock(self, *, waits: bool = False) -> contextlib.AbstractContextManager[None]:
         """Keep backups and changes of the passphrase apart, because both rewrite the index."""
         refusal = "A backup or a change of its passphrase is running. Wait until it has finished."
-        return locked(self.config.parent, refusal)
+        return locked(self.config.parent, None if waits else refusal)
 
     @property
     def passphrase(self) -> str:

@@ -6,10 +6,11 @@ import shutil
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import psycopg
+import typer
 
 from common.settings import settings
 from ops.database.backups import command as backup
@@ -25,6 +26,7 @@ from ops.shared.progress import step
 EXAMPLE = "2026-11-24T02:10:00+00:00"
 LATEST = "all that is archived"
 _SECONDS_TO_ARCHIVE = 60
+_OTHER_TIME = "Choose a time from `saferoute backup list`, or `--to latest`."
 SETTINGS = (
     "restore_command",
     "recovery_target_time",
@@ -44,6 +46,8 @@ REPLAY_OPTIONS = {
 REPLAY_HBA = "host all all all reject\n"
 """Nobody may connect while the roles have the passwords of the moment, which may have leaked."""
 _STALLED_S = 900.0
+_CLOCKS_DIFFER = timedelta(seconds=5)
+"""The repository has its own clock, and cuts the times of its files to whole seconds."""
 _FATAL = re.compile(r"\[\d+\] FATAL: +(.*)")
 """Matches a fatal error of the server itself, but not of a client session, whose log lines have a
 user name before FATAL.
@@ -75,7 +79,9 @@ class Way:
     @property
     def options(self) -> list[str]:
         """The options that make `pgbackrest restore` follow this plan."""
-        common = [f"--set={self.backup.label}", f"--target-timeline={self.timeline}"]
+        # A number needs the timeline's history file, which may have been dropped with other WAL.
+        timeline = "current" if self.timeline == self.backup.timeline else self.timeline
+        common = [f"--set={self.backup.label}", f"--target-timeline={timeline}"]
         if self.moment is None:
             return [*common, "--type=default"]
         target = f"--target={self.moment:%Y-%m-%d %H:%M:%S.%f}+00"
@@ -100,9 +106,16 @@ def parse(text: str, now: datetime) -> datetime | None:
 
 
 def find_way(repository: Repository, moment: datetime | None) -> Way:
-    """Plan the recovery to `moment`. Raises OperatorError if it cannot be reached."""
+    """Plan the recovery to `moment`. Raise OperatorError if a gap in the WAL comes before it.
+
+    If `moment` is None, the recovery ends at such a gap, and a warning says so.
+    """
     archive = timelines.read(repository)
-    found, timeline = archive.way_to(moment or datetime.now(UTC))
+    found, timeline, gap = archive.way_to(moment or datetime.now(UTC))
+    if gap and moment:
+        raise OperatorError(f"{gap}. {_OTHER_TIME}")
+    if gap:
+        typer.echo(f"Warning: {gap}. All later data will be MISSING from it.", err=True)
     return Way(moment, found, timeline, archive.newest_segment_at)
 
 
@@ -116,20 +129,27 @@ def require_room(folder: Path, way: Way) -> None:
         )
 
 
-def archive_up_to(way: Way) -> None:
+def archive_up_to(repository: Repository, way: Way) -> None:
     """Have the primary archive its newest WAL, if it can.
 
-    Raise OperatorError only if it runs, cannot archive, and the archive ends before the moment.
+    Raise OperatorError if the archive then ends before the moment, or if a restore of `latest`
+    would lack the WAL of a primary that runs and cannot archive.
     """
     try:
         with step("Archiving the newest WAL"):
             admin = psycopg.conninfo.make_conninfo(settings().admin_conninfo, dbname="postgres")
             archive_everything(admin)
     except psycopg.Error:
-        return
+        pass
     except OperatorError:
         if not (way.moment and way.archived_until and way.moment < way.archived_until):
             raise
+    # Plan again, because dropped WAL shows as a gap only once a later segment has arrived.
+    until = find_way(repository, way.moment).archived_until
+    if way.moment and until and way.moment > until + _CLOCKS_DIFFER:
+        raise OperatorError(
+            f"The archived WAL ends before that time, at {timelines.shown(until)}. {_OTHER_TIME}"
+        )
 
 
 def archive_everything(conninfo: str) -> None:

@@ -6,9 +6,9 @@ that timeline.
 """
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from datetime import datetime
-from itertools import pairwise
+from datetime import datetime, timedelta
 
 from ops.database.backups.pgbackrest import Backup, Repository, lsn
 from ops.shared.errors import OperatorError
@@ -16,6 +16,7 @@ from ops.shared.errors import OperatorError
 # The number of WAL segments per 4 GB. The last 8 hex digits of a WAL file name count the segments,
 # and wrap around at this number.
 _SEGMENTS_PER_LOG = 256
+_SEGMENT_BYTES = 2**32 // _SEGMENTS_PER_LOG
 
 
 @dataclass(frozen=True)
@@ -42,14 +43,17 @@ class Timeline:
 
 @dataclass(frozen=True)
 class Gap:
-    """A range of WAL segments, `first` to `last`, that was never archived.
-
-    Recovery from a backup made before the gap cannot go past the time `until`.
-    """
+    """Missing WAL, from the segment `first` on. Recovery ends there, at the latest at `until`."""
 
     first: str
-    last: str
     until: datetime
+
+    def __str__(self) -> str:
+        """Describe the gap, as the beginning of a sentence."""
+        return (
+            f"The WAL from {self.first} on was not archived, so a restore gets no further than "
+            f"{shown(self.until)}"
+        )
 
 
 @dataclass(frozen=True)
@@ -65,39 +69,66 @@ class Archive:
         """When the newest WAL segment was archived."""
         return max(self.segments.values(), default=None)
 
-    def way_to(self, moment: datetime) -> tuple[Backup, int]:
-        """Return the backup and timeline that reach `moment`, or raise OperatorError."""
+    def way_to(self, moment: datetime) -> tuple[Backup, int, Gap | None]:
+        """Return the backup and timeline that lead to `moment`, and any gap that comes before it.
+
+        Raise OperatorError if there is no such backup.
+        """
         sound = [each for each in self.backups if not each.is_damaged]
         if not any(each.ended <= moment for each in sound):
-            first = f"the first ended at {_shown(sound[0].ended)}" if sound else "there are none"
+            first = f"the first ended at {shown(sound[0].ended)}" if sound else "there are none"
             raise OperatorError(
-                f"no backup is older than {_shown(moment)}: {first}. See `saferoute backup list`"
+                f"no backup is older than {shown(moment)}: {first}. See `saferoute backup list`"
             )
         timeline = self._live_at(moment)
-        backup = self._base(moment, timeline, sound)
-        for gap in self.gaps(backup):
-            if gap.until < moment:
-                raise OperatorError(
-                    f"cannot restore to that time, because the WAL {gap.first} to {gap.last} was "
-                    f"not archived: choose a time before {_shown(gap.until)}, or after the backup "
-                    f"that follows {backup.label}"
-                )
-        return backup, timeline
+        forks = self._forks(timeline)
+        for backup in reversed(sound):
+            is_on_the_way = backup.timeline == timeline or backup.stop_lsn <= forks.get(
+                backup.timeline, -1
+            )
+            if backup.ended <= moment and is_on_the_way:
+                gap = self.gap(backup, timeline)
+                # A server cannot start without the WAL that was written during its backup.
+                if gap is None or _number(gap.first) * _SEGMENT_BYTES >= backup.stop_lsn:
+                    return backup, timeline, gap if gap and gap.until <= moment else None
+        raise OperatorError(
+            f"no usable backup of PostgreSQL's timeline {timeline} is older than {shown(moment)}: "
+            "choose a later time from `saferoute backup list`"
+        )
 
-    def gaps(self, backup: Backup) -> list[Gap]:
-        """Return the WAL ranges that are missing on the backup's timeline since it started."""
-        start = _number(backup.first_segment)
-        known = {
-            _number(name): (name, at)
-            for name, at in self.segments.items()
-            if int(name[:8], 16) == backup.timeline and _number(name) >= start
-        }
-        numbers = sorted(known)
-        return [
-            Gap(_name(backup.timeline, left + 1), _name(backup.timeline, right - 1), known[left][1])
-            for left, right in pairwise(numbers)
-            if right > left + 1
-        ]
+    def gap(self, backup: Backup, timeline: int, written: str | None = None) -> Gap | None:
+        """Return the first gap that a recovery from `backup` along `timeline` would meet.
+
+        A segment is missing if a later one is archived, a later timeline has begun, or it is not
+        newer than `written`, the segment that the primary has last handed to the archive.
+        """
+        # The segment that contains a fork is read from the new timeline, which has a copy of it.
+        ends = {number: at // _SEGMENT_BYTES for number, at in self._forks(timeline).items()}
+
+        def needed(number: int) -> str:
+            return _name(min((t for t in ends if number < ends[t]), default=timeline), number)
+
+        names = [*self.segments, written] if written else self.segments
+        on_the_way = [_number(name) + 1 for name in names if name == needed(_number(name))]
+        until, end = backup.ended, max([0, *on_the_way, *ends.values()])
+        for name in map(needed, range(_number(backup.first_segment), end)):
+            if name not in self.segments:
+                return Gap(name, until)
+            until = max(backup.ended, self.segments[name])
+        return None
+
+    def unreachable(self, now: datetime) -> dict[datetime, datetime]:
+        """Map the start of each period that a gap has made unrestorable to its end."""
+        changes = [each.ended for each in self.backups] + [t.began for t in self.timelines.values()]
+        periods = {}
+        for moment in sorted([*changes, now]):
+            with suppress(OperatorError):
+                if gap := self.way_to(moment - timedelta(microseconds=1))[2]:
+                    periods[gap.until] = moment
+        return periods
+
+    def _forks(self, timeline: int) -> Mapping[int, int]:
+        return self.timelines[timeline].forks if timeline in self.timelines else {}
 
     def _live_at(self, moment: datetime) -> int:
         """Return the number of the timeline that recovery to `moment` should follow.
@@ -107,28 +138,18 @@ class Archive:
         """
         last = [each for each in self.backups if each.ended <= moment][-1]
         number = last.timeline
-        by_age = sorted(self.timelines.values(), key=lambda each: each.began)
+        # Go by the numbers, because a former primary may archive its history file late.
+        by_age = sorted(self.timelines.values(), key=lambda each: each.number)
         for each in by_age:
-            if last.ended < each.began <= moment:
-                number = each.number
+            # The times are whole seconds of different clocks, so trust the WAL's order first.
+            is_later = each.forks.get(last.timeline, -1) >= last.stop_lsn or each.began > last.ended
+            if is_later and each.began <= moment:
+                number = max(number, each.number)
         # Follow later failovers: their timelines continue this one, so they contain `moment` too.
         for each in by_age:
             if each.began > moment and each.parent == number and not each.is_return:
                 number = each.number
         return number
-
-    def _base(self, moment: datetime, timeline: int, sound: Sequence[Backup]) -> Backup:
-        forks = self.timelines[timeline].forks if timeline in self.timelines else {}
-        for backup in reversed(sound):
-            is_on_the_way = backup.timeline == timeline or backup.stop_lsn <= forks.get(
-                backup.timeline, -1
-            )
-            if backup.ended <= moment and is_on_the_way:
-                return backup
-        raise OperatorError(
-            f"no backup of PostgreSQL's timeline {timeline} is older than {_shown(moment)}: "
-            "choose a later time from `saferoute backup list`"
-        )
 
 
 def read(repository: Repository) -> Archive:
@@ -155,5 +176,6 @@ def _name(timeline: int, number: int) -> str:
     return f"{timeline:08X}{number // _SEGMENTS_PER_LOG:08X}{number % _SEGMENTS_PER_LOG:08X}"
 
 
-def _shown(moment: datetime) -> str:
+def shown(moment: datetime) -> str:
+    """Format a time in UTC."""
     return f"{moment:%Y-%m-%d %H:%M:%S} UTC"

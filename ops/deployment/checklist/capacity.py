@@ -29,6 +29,7 @@ from ops.servers.postgres import SYSTEM_STATE
 
 _REDIS_WARNING, _REDIS_PROBLEM = 0.7, 0.95
 _DISK_WARNING, _DISK_PROBLEM = 0.8, 0.9
+_LEVELS: dict[str, Level] = {"green": "ok", "red": "problem"}
 
 
 def redis_memory(values: Settings) -> Verdicts:
@@ -140,13 +141,10 @@ def backups(values: Settings) -> Verdicts:
         text = f"a copy of {copy.moment} is in {copy.server.data}, and erasures do not reach it"
         yield "warning", f"{text}: {_advice_on(copy)}"
     if values.backup_config is None and values.patroni_port is not None:
-        yield (
-            "warning",
-            (
-                "backups cannot be checked from here: run `saferoute backup health` on the "
-                "primary's host"
-            ),
-        )
+        # Only `postgres` can read a cluster's repository. The primary's host notes what it finds.
+        with connect() as connection:
+            ((state, says),) = connection.execute("select state, says from ops.backups")
+        yield _LEVELS.get(state, "warning"), says
         return
     health = backup_health.read(pgbackrest.open_repository())
     level: Level = "problem" if health.state == "red" else "warning"

@@ -38,6 +38,7 @@ def programs(inventory: Inventory, host: Host, place: Place) -> tuple[Program, .
         *(_redis(place, number) for number, _ in enumerate(ports.REDIS_PORTS, 1)),
         *members,
         Program("guard", (*_guard(place), f"{place.etc}/patroni.yaml"), "postgres"),
+        _backup_watcher(place),
         *_platform_programs(inventory, host, place),
     )
 
@@ -55,6 +56,17 @@ def _guard(place: Place) -> tuple[str, ...]:
     `postgres`, and that user may be unable to read the platform's environment.
     """
     return str(place.patroni.with_name("python")), f"{place.etc}/guard.py"
+
+
+def _backup_watcher(place: Place) -> Program:
+    # On a simulated host, `postgres` may be unable to read the platform's environment.
+    return Program(
+        "backup-watcher",
+        (place.python, "-m", "ops.database.backups.watcher"),
+        None if place.is_simulated else "postgres",
+        {"SAFEROUTE_ENV_FILE": f"{place.etc}/backup.env"},
+        directory=place.code,
+    )
 
 
 def _redis(place: Place, number: int) -> Program:

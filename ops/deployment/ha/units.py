@@ -82,6 +82,16 @@ def needs(program: Program, place: Place) -> Needs:
             )
         case "guard":
             return Needs(after=("saferoute-patroni.service",))
+        case "backup":
+            return Needs(
+                after=("saferoute-patroni.service",),
+                writes=(f"{place.data}/patroni", f"-{place.backups}"),
+                lines=(
+                    f"EnvironmentFile={place.etc}/backup.env",
+                    _REPOSITORY,
+                    "IOSchedulingClass=idle",
+                ),
+            )
         case "routing":
             # Kill the route engine first when memory runs out: PostgreSQL can route without it.
             lines = (

@@ -64,7 +64,7 @@ def _fetch(profile: Profile, way: Way) -> None:
     try:
         with step(f"Restoring {way.backup.label}"):
             recovery.fetch(pgbackrest.open_repository(), staging, way)
-        recovery.archive_up_to(way)
+        recovery.archive_up_to(pgbackrest.open_repository(), way)
     except BaseException:
         shutil.rmtree(staging.data, ignore_errors=True)
         raise

@@ -1,24 +1,19 @@
 """Tests backups, point-in-time recovery and failing WAL archiving, on a dedicated server."""
 
-import hashlib
 import itertools
 import os
-import secrets
 import shutil
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
-from datetime import datetime
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 
 import psycopg
 import pytest
-from psycopg import sql
 
-from common.settings import settings
 from ops.database.backups import archiving, beside, passphrase, recovery
 from ops.database.backups import command as backup
 from ops.database.backups import health as backup_health
@@ -27,11 +22,11 @@ from ops.database.backups.pgbackrest import Repository
 from ops.deployment.local import environment
 from ops.servers import passwords, private
 from ops.servers.postgres import Server
-from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
+from tests.support.archived import Archived, archiving_primary
 from tests.support.command import saferoute_here
 from tests.support.ports import free_port
-from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
+from tests.support.postgres import OPTIONS
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.skipif(
@@ -39,85 +34,9 @@ pytestmark = pytest.mark.skipif(
 )
 
 
-@dataclass
-class Archived:
-    """A primary that archives its WAL, and the repository it archives to."""
-
-    server: Server
-    repository: Repository
-    conninfo: str
-
-    def execute(self, statement: str) -> None:
-        with psycopg.connect(self.conninfo, autocommit=True) as connection:
-            connection.execute(statement)
-
-    def moment(self) -> datetime:
-        with psycopg.connect(self.conninfo) as connection:
-            return connection.execute("select clock_timestamp()").fetchone()[0]
-
-    def contents(self) -> dict[str, str]:
-        """Return a digest of the rows of every table."""
-        with psycopg.connect(self.conninfo) as connection:
-            tables = connection.execute(
-                "select schemaname, tablename from pg_tables"
-                " where schemaname not in ('pg_catalog', 'information_schema')"
-            ).fetchall()
-            return {
-                ".".join(name): hashlib.sha256(
-                    b"".join(
-                        sorted(
-                            row[0]
-                            for row in connection.execute(
-                                sql.SQL("select convert_to(t::text, 'UTF8') from {} as t").format(
-                                    sql.Identifier(*name)
-                                )
-                            )
-                        )
-                    )
-                ).hexdigest()
-                for name in tables
-            }
-
-    def go_back(self, moment: datetime) -> recovery.Way:
-        way = recovery.find_way(self.repository, moment)
-        recovery.archive_everything(self.conninfo)
-        self.server.stop()
-        self.server.data.rename(self.server.data.with_name(f"before-{secrets.token_hex(4)}"))
-        recovery.fetch(self.repository, self.server, way)
-        self.server.log.write_text("")
-        self.server.start()
-        recovery.wait_until_recovered(self.server, self.server.log.read_text, lambda: True)
-        self.server.stop()
-        recovery.finish(self.server, None)
-        self.server.start()
-        return way
-
-
 @pytest.fixture(scope="module")
 def archived(cluster_directory: Path) -> Iterator[Archived]:
-    folder = cluster_directory / "archived"
-    primary, _ = installed_server(folder / "primary")
-    server, password = primary.server, primary.password
-    config = archiving.configuration(folder)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("SAFEROUTE_BACKUP_PASSPHRASE", secrets.token_urlsafe(32))
-        patch.setenv("SAFEROUTE_ADMIN_PASSWORD", password)
-        patch.setenv("SAFEROUTE_DATABASE_HOSTS", f"127.0.0.1:{server.port}")
-        patch.setenv("SAFEROUTE_DATABASE", TEMPLATE)
-        # Limit the queue of unarchived WAL to two segments, so that a third makes it overflow. All
-        # three are then dropped without being archived.
-        patch.setattr(Machine, "retained_wal_mb", 40)
-        settings.cache_clear()
-        server.configure({**OPTIONS, **archiving.options(config)})
-        archiving.configure(folder, server)
-        server.start()
-        repository = Repository(config, {"PGHOST": "127.0.0.1", "PGPASSWORD": password})
-        found = Archived(server, repository, settings().admin_conninfo)
-        repository.prepare()
-        repository.prepare()
-        yield found
-        server.stop("immediate")
-    settings.cache_clear()
+    yield from archiving_primary(cluster_directory / "archived")
 
 
 @pytest.mark.servers
@@ -254,9 +173,10 @@ def test_health_reports_unarchived_and_dropped_wal(
                 return connection.execute(given_up, wanted).fetchone() == (True,)
 
             wait_for(is_given_up, "WAL that is dropped")
+        assert backup_health.read(archived.repository).state == "red"
     recovery.archive_everything(archived.conninfo)
     (problem,) = backup_health.read(archived.repository).problems
-    assert "WAL was dropped" in problem
+    assert "a restore gets no further than" in problem
     with pytest.raises(OperatorError, match="was not archived"):
         recovery.find_way(archived.repository, archived.moment())
     backup.make(archived.repository)

@@ -1,5 +1,6 @@
 """Parsing a restore's target time, and choosing the backup and timeline that reach it."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -7,7 +8,7 @@ import pytest
 from ops.database.backups.carry_over import Plan
 from ops.database.backups.pgbackrest import Backup
 from ops.database.backups.recovery import parse
-from ops.database.backups.timelines import Archive, Timeline
+from ops.database.backups.timelines import Archive, Gap, Timeline
 from ops.shared.errors import OperatorError
 
 NOON = datetime(2026, 11, 24, 12, tzinfo=UTC)
@@ -22,9 +23,13 @@ def backup(label: str, ended: float, timeline: int = 1, stop: int = 0x100) -> Ba
     return Backup(label, "full", at(ended), at(ended), 1, 1, segment, stop, is_damaged=False)
 
 
+def name(timeline: int, number: int) -> str:
+    return f"{timeline:08X}00000000{number:08X}"
+
+
 def segments(*numbers: int, timeline: int = 1) -> dict[str, datetime]:
     """Return WAL segments, each archived as many minutes after noon as its number."""
-    return {f"{timeline:08X}00000000{number:08X}": at(number) for number in numbers}
+    return {name(timeline, number): at(number) for number in numbers}
 
 
 @pytest.mark.parametrize(
@@ -77,7 +82,7 @@ def test_a_restore_uses_the_timeline_that_was_current_at_the_target_time() -> No
     known = [backup("a", 0), backup("b", 40, timeline=2, stop=0x200)]
     archive = Archive(known, {2: second, 3: third}, {})
     ways = {minute: archive.way_to(at(minute)) for minute in (4, 20, 35, 45, 55)}
-    assert {minute: (found.label, number) for minute, (found, number) in ways.items()} == {
+    assert {minute: (found.label, number) for minute, (found, number, _) in ways.items()} == {
         4: ("a", 1),
         20: ("a", 1),
         35: ("a", 2),
@@ -95,18 +100,57 @@ def test_a_restore_to_just_before_a_failover_uses_the_new_primarys_timeline() ->
         {2: Timeline(2, at(30), {1: 0x150}, is_return=False)},
         {},
     )
-    assert archive.way_to(at(29)) == (archive.backups[0], 2)
+    assert archive.way_to(at(29)) == (archive.backups[0], 2, None)
 
 
-def test_a_target_time_beyond_a_gap_in_the_wal_archive_is_refused() -> None:
-    archive = Archive([backup("a", 0)], {}, segments(1, 2, 5, 6))
-    (gap,) = archive.gaps(archive.backups[0])
-    assert (gap.first[-2:], gap.last[-2:], gap.until) == ("03", "04", at(2))
-    assert archive.way_to(at(1.5))[0].label == "a"
-    with pytest.raises(OperatorError, match="choose a time before 2026-11-24 12:02:00 UTC"):
-        archive.way_to(at(5))
+def test_a_failover_in_the_second_in_which_a_backup_ended_is_followed() -> None:
+    archive = Archive([backup("a", 0)], {2: Timeline(2, at(0), {1: 0x150}, False)}, {})
+    assert archive.way_to(at(1))[1] == 2
+
+
+def test_a_gap_makes_the_time_until_the_next_backup_unreachable() -> None:
+    later = replace(backup("b", 7), first_segment=name(1, 6))
+    archive = Archive([backup("a", 0), later], {}, segments(1, 2, 5, 6, 7))
+    gaps = [archive.way_to(at(minute))[2] for minute in (1.5, 5, 8)]
+    assert gaps == [None, Gap(name(1, 3), at(2)), None]
+    assert archive.unreachable(at(9)) == {at(2): at(7)}
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "third", "missing"),
+    [
+        ((1, 2, 3), (4, 5), (6, 7), None),
+        ((1, 2), (4, 5), (6, 7), (1, 3)),
+        ((1, 2), (), (), (1, 3)),
+        ((1, 2, 3, 4), (5,), (6, 7), (2, 4)),
+        ((1, 2, 3), (4, 5), (7,), (3, 6)),
+        # A restore does not read what a former primary has archived after the fork.
+        ((1, 2, 3, 4, 9), (4, 5, 8), (6,), None),
+    ],
+)
+def test_gaps_are_sought_along_the_timelines_of_failovers(first, second, third, missing) -> None:
+    """The second timeline begins within segment 4, and the third with segment 6."""
+    forks = {1: 0x4000100, 2: 0x6000000}
+    # The history of the second timeline has arrived last, when its server came back.
+    known = {2: Timeline(2, at(8), {1: forks[1]}, False), 3: Timeline(3, at(6), forks, False)}
+    files = segments(*first) | segments(*second, timeline=2) | segments(*third, timeline=3)
+    _, timeline, gap = Archive([backup("a", 0)], known, files).way_to(at(10))
+    assert (timeline, gap and gap.first) == (3, missing and name(*missing))
+
+
+def test_wal_that_was_dropped_last_is_a_gap_too() -> None:
+    archive = Archive([backup("a", 0)], {}, segments(1, 2))
+    gaps = [archive.gap(backup("a", 0), 1, name(1, written)) for written in (2, 3)]
+    assert gaps == [None, Gap(name(1, 3), at(2))]
+
+
+def test_a_backup_without_its_own_wal_is_passed_over() -> None:
+    broken = replace(backup("b", 4, stop=0x3000100), first_segment=name(1, 3))
+    found, _, gap = Archive([backup("a", 0), broken], {}, segments(1, 2, 4)).way_to(at(5))
+    assert (found.label, gap) == ("a", Gap(name(1, 3), at(2)))
 
 
 def test_the_rollover_of_wal_segment_names_after_ff_is_not_taken_for_a_gap() -> None:
-    names = {"0000000100000000000000FF": at(1), "000000010000000100000000": at(2)}
-    assert Archive([backup("a", 0)], {}, names).gaps(backup("a", 0)) == []
+    names = {name(1, 0xFF): at(1), "000000010000000100000000": at(2)}
+    first = replace(backup("a", 0), first_segment=name(1, 0xFF))
+    assert Archive([first], {}, names).gap(first, 1) is None

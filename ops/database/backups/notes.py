@@ -1,0 +1,34 @@
+"""The notes in `core.last_backup`, through which hosts without the repository see its state."""
+
+from contextlib import suppress
+from typing import Any
+
+import psycopg
+from psycopg import sql
+
+from common.settings import settings
+
+
+def write(**columns: object) -> None:
+    """Set these columns on the primary."""
+    pairs = [sql.SQL("{} = {}").format(sql.Identifier(k), v) for k, v in columns.items()]
+    _ask(sql.SQL("update core.last_backup set {} returning true").format(sql.SQL(", ").join(pairs)))
+
+
+def failure() -> str | None:
+    """Return why the last attempt to back up has failed, if it has."""
+    return str(_ask(sql.SQL("select failure from core.last_backup")) or "") or None
+
+
+def is_due() -> bool:
+    """Return whether it is time to examine the backups."""
+    return bool(_ask(sql.SQL("select is_due from ops.backups")))
+
+
+def _ask(statement: sql.SQL | sql.Composed) -> Any:
+    """Return a statement's value, or None if there is no primary or its schema is too old."""
+    with suppress(psycopg.Error), psycopg.connect(settings().admin_conninfo) as connection:
+        # A lost standby must not make the backup hang.
+        connection.execute("set local synchronous_commit = local; set local lock_timeout = '5s'")
+        return (connection.execute(statement).fetchone() or [None])[0]
+    return None

@@ -1,0 +1,170 @@
+"""A gap in the WAL archive or a failed backup is reported, and a new backup ends it."""
+
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
+
+import psycopg
+import pytest
+
+from common.settings import settings
+from ops.database.backups import beside, recovery
+from ops.database.backups import command as backup
+from ops.deployment.checklist import capacity
+from ops.shared.errors import OperatorError
+from tests.support.archived import Archived, archiving_primary
+from tests.support.command import saferoute_here
+from tests.support.ports import free_port
+from tests.support.waiting import wait_for
+from worker.jobs import maintenance
+
+pytestmark = pytest.mark.skipif(
+    not Path("/usr/bin/pgbackrest").exists(), reason="pgbackrest is not installed"
+)
+
+
+@pytest.fixture(scope="module")
+def archived(cluster_directory: Path) -> Iterator[Archived]:
+    yield from archiving_primary(cluster_directory / "gaps")
+
+
+@pytest.fixture
+def run(archived: Archived, monkeypatch: pytest.MonkeyPatch):
+    """Begin with a new backup, and return a function that runs `saferoute`."""
+    monkeypatch.setattr(beside, "_PORTS", [free_port()])
+    backup.make(archived.repository)
+    yield partial(saferoute_here, SAFEROUTE_BACKUP_CONFIG=str(archived.repository.config))
+    if copy := beside.find(archived.server.data.parent):
+        copy.remove()
+
+
+def promote(archived: Archived) -> None:
+    archived.server.stop()
+    archived.server.become_standby()
+    archived.server.start()
+    with psycopg.connect(archived.conninfo, target_session_attrs="any") as db:
+        db.execute("select pg_promote()")
+    archived.execute("checkpoint")
+
+
+def write(archived: Archived, table: str) -> str:
+    """Create a table, archive it, and return the name of its segment."""
+    with psycopg.connect(archived.conninfo, autocommit=True) as db:
+        db.execute(f"create table core.{table} ()")
+        ((segment,),) = db.execute("select pg_walfile_name(pg_current_wal_lsn())")
+    recovery.archive_everything(archived.conninfo)
+    return segment
+
+
+def lose(archived: Archived, name: str) -> None:
+    (file,) = archived.repository.folder.glob(f"archive/**/{name}*")
+    file.unlink()
+
+
+def restored(archived: Archived, run, *tables: str) -> tuple[list[str], str]:
+    """Restore `latest`, and return which of the tables it has, and its error output."""
+    done = run("restore", "--to", "latest", "--beside")
+    assert done.returncode == 0, done.stderr
+    where = beside.find(archived.server.data.parent).address
+    with psycopg.connect(archived.conninfo, **where) as copy:
+        found = {name for (name,) in copy.execute("select tablename from pg_tables")}
+    return [name for name in tables if name in found], done.stderr
+
+
+def seen_by_a_cluster(archived: Archived) -> tuple[str, str]:
+    """Return the verdict of `check` on a host that cannot read the repository."""
+    values = settings().model_copy(update={"patroni_port": 8008, "backup_config": None})
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(capacity, "connect", partial(psycopg.connect, archived.conninfo))
+        return [*capacity.backups(values)][-1]
+
+
+def test_a_gap_before_a_promotion_is_named_everywhere(archived: Archived, run) -> None:
+    write(archived, "kept")
+    segment = write(archived, "in_the_gap")
+    promote(archived)
+    write(archived, "after_the_gap")
+    assert run("backup", "health").returncode == 0
+    lose(archived, segment)
+
+    health, verify = run("backup", "health"), run("backup", "verify")
+    assert (health.returncode, segment in health.stdout) == (1, True)
+    assert (verify.returncode, segment in verify.stderr) == (2, True)
+    assert ", except after " in run("backup", "list").stdout
+    refused = run("restore", "--beside", "--to", archived.moment())
+    assert (refused.returncode, "gets no further than" in refused.stderr) == (2, True)
+    tables, said = restored(archived, run, "kept", "in_the_gap", "after_the_gap")
+    assert (tables, "gets no further than" in said) == (["kept"], True)
+
+    assert "Backup " in run("backup", "--due").stdout
+    assert run("backup", "--due").stdout == ""
+    assert [run("backup", word).returncode for word in ("health", "verify")] == [0, 0]
+    assert ", except between " in run("backup", "list").stdout
+    assert seen_by_a_cluster(archived)[0] == "ok"
+
+
+def test_a_timeline_without_its_history_is_restorable_from_its_own_backup(archived, run) -> None:
+    promote(archived)
+    segment = write(archived, "without_history")
+    lose(archived, f"{segment[:8]}.history")
+    assert "would follow timeline" in run("backup", "health").stdout
+    assert backup.catch_up(archived.repository)
+    assert restored(archived, run, "without_history")[0] == ["without_history"]
+
+
+@pytest.mark.usefixtures("run")
+def test_the_backup_after_a_promotion_is_repeated_until_it_succeeds(archived, monkeypatch) -> None:
+    def a_minute_later() -> int:
+        archived.execute("update core.last_backup set examined_at = now() - interval '1 minute'")
+        maintenance.backup_if_due()
+        return archived.repository.backups()[-1].timeline
+
+    monkeypatch.setenv("SAFEROUTE_BACKUP_CONFIG", str(archived.repository.config))
+    monkeypatch.setattr(settings(), "backup_config", archived.repository.config)
+    before = a_minute_later()
+    promote(archived)
+    write(archived, "promoted")
+    folder = archived.repository.folder / "backup" / "saferoute"
+    folder.chmod(0o500)
+    assert a_minute_later() == before
+    level, text = seen_by_a_cluster(archived)
+    assert (level, "The last attempt to back up failed" in text) == ("problem", True)
+    folder.chmod(0o750)
+    assert a_minute_later() == before + 1
+    with psycopg.connect(archived.conninfo) as db:
+        assert db.execute("select state, is_due from ops.backups").fetchone() == ("green", False)
+
+
+@pytest.mark.usefixtures("run")
+def test_a_time_after_the_archive_is_refused_while_the_primary_is_down(archived) -> None:
+    way = recovery.find_way(archived.repository, archived.moment() + timedelta(minutes=1))
+    archived.server.stop()
+    try:
+        with pytest.raises(OperatorError, match="ends before that time, at 2"):
+            recovery.archive_up_to(archived.repository, way)
+    finally:
+        archived.server.start()
+
+
+@pytest.mark.servers
+@pytest.mark.usefixtures("run")
+def test_a_clusters_watcher_backs_up_a_promoted_server(archived: Archived) -> None:
+    before = archived.repository.backups()[-1].timeline
+    archived.execute("update core.last_backup set examined_at = now() - interval '1 minute'")
+    command = [sys.executable, "-m", "ops.database.backups.watcher"]
+    variables = {**os.environ, "SAFEROUTE_BACKUP_CONFIG": str(archived.repository.config)}
+    with subprocess.Popen(command, env=variables) as watcher:
+        try:
+            promote(archived)
+            wait_for(
+                lambda: archived.repository.backups()[-1].timeline > before,
+                "a backup",
+                120,
+                pause_s=1,
+            )
+        finally:
+            watcher.terminate()
