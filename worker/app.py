@@ -158,6 +158,11 @@ def transport_options(values: Settings, queue: str) -> dict[str, Any]:
             "wait_time_seconds": 1,
             "poll_interval_ms": 50,
         }
+    else:
+        # A worker redelivers every task in its list of unacknowledged ones after its own timeout.
+        # With a shared list, the alarm workers would restart a bulk task after 30 s.
+        lists = ("unacked", "unacked_index", "unacked_mutex")
+        known |= {f"{name}_key": f"{name}:{queue}" for name in lists}
     # polling_interval is how often a fully busy worker checks whether a thread has become free.
     return known | {"polling_interval": 0.02}
 

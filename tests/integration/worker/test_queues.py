@@ -3,16 +3,21 @@
 import signal
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
+from typing import Any
 
 import pytest
+from kombu import Connection, Producer
+from pydantic import SecretStr
 
+from common.settings import Settings
 from ops.servers import redis_cluster
 from tests.support import alert_calls
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.waiting import PATIENCE_S
 from tests.support.workers import Workers, end_sessions, wait_until
+from worker.app import transport_options
 
 PROBE = "tests.integration.worker.probe"
 
@@ -131,6 +136,22 @@ def test_a_standalone_redis_works_as_the_broker(workers: Workers) -> None:
             "select count(*) from (select from pgmq.q_alarm union all select from pgmq.q_bulk) as q"
         )
         assert workers.db.execute(left).fetchone() == (0,)
+
+
+def test_with_redis_only_the_workers_of_its_own_queue_deliver_a_task_again() -> None:
+    with redis_server() as url, ExitStack() as stack:
+        values = Settings(broker_url=SecretStr(url))
+
+        def channel(queue: str) -> Any:
+            options = transport_options(values, queue) | {"visibility_timeout": 0}
+            return stack.enter_context(Connection(url, transport_options=options)).default_channel
+
+        running = channel("bulk")
+        Producer(running).publish({}, routing_key="bulk")
+        assert running.basic_get("bulk")
+        for queue, queued in (("alarm", 0), ("default", 0), ("bulk", 1)):
+            channel(queue).qos.restore_visible()
+            assert running.client.llen("bulk") == queued
 
 
 @contextmanager
