@@ -134,3 +134,26 @@ def test_the_sos_of_a_tracker_is_answered_while_its_last_upload_holds_its_locks(
         eventually(lambda: site.database.execute("select from pg_locks where not granted").rowcount)
     confirmed = "select from core.trackers where user_id = %s and confirmed_at is not null"
     eventually(lambda: site.database.execute(confirmed, [walk.person]).rowcount == 1)
+
+
+@pytest.mark.parametrize("code", ["1111", "2222"], ids=["beside a hidden alert", "beside another"])
+def test_an_sos_does_not_wait_for_an_upload_of_its_own_position(site: Site, code: str) -> None:
+    walk = site.walk()
+    message = site.tracker(walk)
+    message["timestamp"] -= 5
+    codes = "select core.set_alert_settings(%s, null, '2222', '1111', null)"
+    site.database.execute(codes, [walk.person])
+    first = site.call(walk, "raise_sos", lon=LON, lat=LAT).result().json()["alert_id"]
+    if code == "1111":
+        site.call(walk, "resolve_alert", alert_id=first, code=code).result().raise_for_status()
+    # The first alert becomes so old that the next SOS does not join it.
+    earlier = "raised_at = now() - interval '1 day', position_at = now() - interval '1 day'"
+    site.database.execute(f"update core.alerts set {earlier} where alert_id = %s", [first])
+    with site.stalled():
+        answers = [site.track(message)]
+        site.await_commits(1)
+        answers.append(site.track(message | {"alarm": "sos"}))
+        site.await_commits(2)
+    assert [answer.result().status_code for answer in answers] == [200, 200]
+    kept = "select from core.alert_positions where alert_id = %s"
+    assert site.database.execute(kept, [first]).rowcount == 1

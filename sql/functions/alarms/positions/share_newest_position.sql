@@ -7,23 +7,23 @@ begin
         return;
     end if;
     -- If SOS calls do not join (core.site.sos_joins_within), a walker can have any number of open alerts.
-    with newest as (
-        select a as alert from core.alerts as a
-        where a.user_id = p_user_id and a.ended_at is null and not a.is_drill
-        order by a.raised_at desc
-        limit 4
-    ),
-    best as (
-        select p.* from newest as o, core.alert_point(o.alert, false) as p
-        where p.geom is not null and not core.is_only_start(o.alert, p)
-        order by p.recorded_at desc
-        limit 1
-    )
-    insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m, battery_pct, received_at)
-    select (a.alert).alert_id, n.recorded_at, p_user_id, n.geom, n.accuracy_m, n.battery_pct, '-infinity'
-    from newest as a, best as n
-    where n.recorded_at > coalesce((a.alert).position_at, (a.alert).raised_at - interval '10 minutes')
-    on conflict do nothing;
+    perform from (
+        with newest as (
+            select a as alert from core.alerts as a
+            where a.user_id = p_user_id and a.ended_at is null and not a.is_drill
+            order by a.raised_at desc
+            limit 4
+        ),
+        best as (
+            select p.* from newest as o, core.alert_point(o.alert, false) as p
+            where p.geom is not null and not core.is_only_start(o.alert, p)
+            order by p.recorded_at desc
+            limit 1
+        )
+        select core.offer_alert_position(a.alert, n.recorded_at, n.geom, n.accuracy_m, n.battery_pct, '-infinity')
+        from newest as a, best as n
+        where n.recorded_at > coalesce((a.alert).position_at, (a.alert).raised_at - interval '10 minutes')
+    ) as offered;
 end
 $$;
 

@@ -61,10 +61,8 @@ begin
         return core.alert_summary(v_alert.alert_id, p_alert_id);
     end if;
     for v_hidden in select a.* from core.open_duress_alerts(p_user_id) as a where p_cause = 'sos' and not v_call.is_drill loop
-        insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m)
-        select v_hidden.alert_id, v_call.position_at, p_user_id, v_call.geom, v_call.accuracy_m
-        where v_read.position_from = 'app'
-        on conflict do nothing;
+        perform core.offer_alert_position(v_hidden, v_call.position_at, v_call.geom, v_call.accuracy_m, null, now())
+        where v_read.position_from = 'app';
         perform core.apply_alert_event(v_hidden, 'called', 'walker', core.call_content(v_call, v_left_out));
     end loop;
     -- A further SOS does not extend a countdown. Beside a hidden alert it starts a new one, and the contacts of the
