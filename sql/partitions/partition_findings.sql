@@ -65,6 +65,12 @@ select 'problem', m.says
 from core.partition_sets as s cross join lateral core.retention_mistake(s.parent) as m (says)
 where m.says is not null
 union
+select 'problem', format(
+    'the retention of %s in core.retentions is only %s. Write it like ''30 days'' or ''3 months''', r.name, r.kept_for
+)
+from core.retentions as r
+where r.needs_choice and r.kept_for > '0' and r.kept_for < '1 day'
+union
 select 'warning',
     'our triggers on partman.part_config are missing, so pg_partman accepts settings that lose data. Run '
     '`saferoute partitions maintain`, which needs the TRIGGER privilege on that table for saferoute_owner'

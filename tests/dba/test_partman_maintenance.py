@@ -17,6 +17,7 @@ from tests.support.waiting import wait_for
 CRIMES = "core.crime_data"
 USUAL = "select partman.run_maintenance()"
 NO_EVENT_TRIGGER = "drop event trigger saferoute_guard_retention"
+MINUTES_OR_SECONDS = ("3m", "60M", "1440 min", "1y 6m", "90s", "PT3M", "00:03:00", "1 day 30")
 OLD_CRIME = """
 set role saferoute_owner;
 select core.ensure_partitions(), core.make_period('core.crime_data', '2020-03-09');
@@ -114,9 +115,36 @@ def test_settings_that_would_lose_data_are_refused(db, environment):
     for table in (POINTS, CRIMES):
         with pytest.raises(psycopg.errors.CheckViolation, match="without an archive"):
             db.execute(configure(table, "retention_keep_table = false"))
-        for retention in ("30", "30 dyas", "30 days ago"):
-            with pytest.raises(psycopg.errors.CheckViolation, match="like '30 days'"):
+        for retention in ("30", "0", "3600", "30 dyas", "30 days ago", *MINUTES_OR_SECONDS):
+            with pytest.raises(psycopg.errors.CheckViolation, match="like '30 days' or '3 months'"):
                 db.execute(configure(table, f"retention = '{retention}'"))
+
+
+def test_hours_and_longer_units_are_accepted(db):
+    same = "select retention = %s::interval from ops.part_config() where parent = %s::regclass"
+    for retention in ("0 days", "36h", "48:00:00", "1.5 days", "3 mons", "P3M", "1 decade"):
+        db.execute(configure(POINTS, f"retention = '{retention}'"))
+        assert db.execute(same, [retention, POINTS]).fetchone() == (True,)
+
+
+def test_the_other_retentions_refuse_minutes_and_an_existing_one_is_named(db, findings):
+    change = "update core.retentions set kept_for = '{}' where name = '{}'".format
+    for name in ("alerts", "counts"):
+        for retention in ("3m", "60m", "90", "1y 6m"):
+            with pytest.raises(psycopg.errors.CheckViolation, match="'3 months'"):
+                db.execute(change(retention, name))
+        db.execute(change("3 months", name))
+    db.execute(unguarded(change("3m", "counts")))
+    assert "counts in core.retentions is only 00:03:00" in str(findings())
+
+
+def test_an_existing_retention_in_minutes_stays_drops_nothing_and_is_named(db, expired, findings):
+    db.execute(unguarded(configure(POINTS, "retention = '3m'")))
+    db.execute(configure(POINTS, "premake = premake + 1"))
+    attempt(db, f"select partman.run_maintenance('{POINTS}')")
+    saferoute_here("partitions", "maintain", "journey_points")
+    assert rows(db)[0] == 60
+    assert "the retention '3m' of core.journey_points" in " ".join(findings())
 
 
 def test_bad_settings_in_a_restored_dump_lose_nothing(db, expired):

@@ -32,6 +32,8 @@ def test_a_dump_restores_into_an_empty_database(
                 result = psql(restored, tmp_path / "dump.sql")
                 assert (result.returncode, result.stderr) == (0, "")
                 assert _comparable(dump(restored)) == _comparable(text)
+                guarded = "select core.is_part_config_guarded()"
+                assert restored.execute(guarded).fetchone() == (True,)
                 track = _call(restored, "api.journey_track(%s)", WALK)
                 assert len(track["geometry"]["coordinates"]) == 5
                 assert restored.execute("select core.ensure_partitions()").fetchone() == (0,)

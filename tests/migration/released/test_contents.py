@@ -103,9 +103,6 @@ def test_a_migrated_release_equals_a_new_installation(
         connection.execute("select core.choose_retention(%s)", [days])
         found |= {"schema": schema_text(connection, "--create"), "roles": roles(connection)}
         assert drift.differences(connection) == []
-        if upgrade.name == "66827cb.dump":
-            # pg_dump omits the triggers on part_config, and maintenance creates them again.
-            connection.execute("select core.guard_part_config()")
         usual = "select automatic_maintenance, core.is_part_config_guarded()"
         assert set(connection.execute(f"{usual} from partman.part_config")) == {("on", True)}
         assert connection.execute(SYNONYMS).fetchall() == from_sources.execute(WORDS).fetchall()

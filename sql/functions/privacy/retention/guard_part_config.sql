@@ -17,5 +17,5 @@ end
 $$;
 
 comment on function core.guard_part_config() is
-'Creates our triggers on partman.part_config if they are missing. Maintenance repeats this, because pg_dump omits '
-'them, and the update from pg_partman 4 to 5 replaces that table.';
+'Creates our triggers on partman.part_config if they are missing. Maintenance repeats this, because the update '
+'from pg_partman 4 to 5 replaces that table.';
