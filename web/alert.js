@@ -213,7 +213,9 @@ function showButtons(alert) {
   var question = isDuress(alert) ? words.safe_question_duress : words.safe_question;
   put("question", canClose && isConfirming ? fill(question, { name: alert.from_name }) : "");
   var reopening = alert.can_reopen ? ["reopen"] : [];
-  offer(isOver ? reopening : closing.concat([alert.acknowledged_by_you ? "not_found" : "care", "refresh"]));
+  var helping = alert.acknowledged_by_you ? [] : ["care"];
+  var resuming = alert.acknowledged_by_you || (alert.state === "acknowledged" && !alert.drill) ? ["not_found"] : [];
+  offer(isOver ? reopening : closing.concat(helping, resuming, ["refresh"]));
 }
 
 // Highlights the step that follows "I'll help": a call to the walker, or to the emergency number if she is under duress or hiding.

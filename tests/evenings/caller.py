@@ -52,8 +52,13 @@ class Caller(Answerer):
             answered(alert)
             self.server.call("tasks.confirm_tracker_sos", p_digest=key, p_alert=alert)
 
+        def by_text(_):
+            for alert in (each for each in self.rpc("my_alerts") if not each["ended_at"]):
+                evening.note_if_reopened(self.name, alert["alert_id"])
+            answered({})
+
         if by in ("sms", "cry"):
-            self.text(words, lambda _: answered({}), **network)
+            self.text(words, by_text, **network)
         elif by == "link":
             if asked := self.read(self.name, ASKED):
                 self._link = asked.token

@@ -9,7 +9,7 @@ from common.providers import replies
 from tests.evenings import words
 from tests.evenings.evening import Evening, token_in
 from tests.evenings.record import ALARMS, ALL_CLEARS, ARRIVALS, Message
-from tests.evenings.stories import NAMES
+from tests.evenings.stories import NAMES, clock
 from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
 
 _SIGN_UP = """insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
@@ -212,6 +212,17 @@ class Contact:
         if message and message.channel == "sms":
             self.text(words.DOUBTFUL, **network)
 
+    def remarks(self, about="Ana", **network):
+        """Write something about the alarm that is in none of our lists."""
+        message = self.read(about, ALARMS | {"reminder"})
+        if message and message.channel == "sms":
+            self._answer(
+                about,
+                tuple(f"{each} ({clock(self.evening.now)})" for each in words.FREE),
+                lambda _: self.evening.note("remarked", about, who=self.name),
+                network,
+            )
+
     def thanks(self):
         """Answer the news that somebody else is helping."""
         if self.is_asked("Someone is now helping"):
@@ -260,7 +271,7 @@ class Contact:
             if function.endswith("_by_link"):
                 page = self.server.call(f"api.{function}", token=message.token, **count)
             else:
-                page = self.rpc(function, alert_id=message.alert, **count)
+                page = self.rpc(function, alert_id=message.alert.rstrip("+"), **count)
             self.evening.note(
                 kind, message.about, who=self.name, alert=message.alert, knew=knew,
                 is_over=bool(page.get("ended_at")),

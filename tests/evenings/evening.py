@@ -35,6 +35,8 @@ class Evening:
         self.owners: dict[str, str] = {}
         """Maps each address to the name of the person who reads it."""
         self.on_message: list[Callable[[Message], Any]] = []
+        self._alerts: dict[str, str] = {}
+        """The record's names for the alerts that a cry has reopened."""
         self._agenda: list[tuple[float, int, Callable[[], Any]]] = []
         self._numbers = count(1)
         self._off_until, self._work_at = -math.inf, math.inf
@@ -55,7 +57,17 @@ class Evening:
         """Choose by the time alone, so that leaving out another step changes no words."""
         return Random(int(self.now)).choice(words)
 
+    def note_if_reopened(self, about: str, alert: str) -> None:
+        """Add a + to the name of an open alert that had ended. The judge expects one end each."""
+        if self.record.ended_at(about, name := self._name_of(alert)) < math.inf:
+            self._alerts[alert] = f"{name}+"
+
+    def _name_of(self, alert: str) -> str:
+        return self._alerts.get(alert.rstrip("+"), alert)
+
     def note(self, kind: str, about: str, **details: Any) -> Fact:
+        if details.get("alert"):
+            details["alert"] = self._name_of(details["alert"])
         self.record.facts.append(Fact(**{"kind": kind, "about": about, "at": self.now, **details}))
         return self.record.facts[-1]
 
@@ -101,6 +113,8 @@ class Evening:
             else:
                 sent, self._work_at = self.server.work(self.provider.is_up)
                 for claim in sent:
+                    if alert := claim["event"].get("alert_id"):
+                        claim["event"]["alert_id"] = self._name_of(alert)
                     self.provider.take(claim)
 
     def _deliver(self, claim: dict[str, Any]) -> None:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from itertools import chain, pairwise
 
 from tests.evenings import timetable
+from tests.evenings.passed_on import words_reach_phones
 from tests.evenings.record import (
     ALARMS,
     ALL_CLEARS,
@@ -103,6 +104,7 @@ def _alarms_go_on(r: Record, her: str) -> Findings:
 
 def calls_are_told(r: Record, her: str) -> Findings:
     yield from _alarms_go_on(r, her)
+    yield from words_reach_phones(r, her)
     for press in r.of(her, "pressed"):
         for who, due in _reachable(r, her, press.at, _SOON_S):
             if _taken_back(r, press, due):
@@ -321,7 +323,9 @@ def silence_is_kept(r: Record, her: str) -> Findings:
                 for f in r.of(her, "ended")
                 if f.at > press.at and (f.looks_over or _walker_knew(r, f, press))
             ]
-            until = min([r.ended_at(her, press.alert), *ends])
+            # Her silence outlasts a contact's all-clear by an hour.
+            is_closed = any(f.is_over and f.alert == press.alert for f in r.of(her, "closed"))
+            until = min([r.ended_at(her, press.alert) + 3595 * is_closed, *ends])
             yield (
                 not r.sent(her, None, her, press.at, until),
                 "a silent alarm made a sound",

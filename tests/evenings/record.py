@@ -19,13 +19,9 @@ CONCERNS = {
 }  # fmt: skip
 REPEATS = {"escalated", "escalated_concern"}
 ALARMS = CALLS | CONCERNS | REPEATS | {"no_news", "helper_left", "not_found", "reopened", "wrote"}
-ALL_CLEARS = {
-    "cancelled",
-    "resolved",
-    "resolved_by_name",
-    "resolved_by_contact",
-    "resolved_after_call",
-}
+CLOSURES = {"resolved_by_name", "resolved_by_contact", "resolved_after_call"}
+ALL_CLEARS = CLOSURES | {"cancelled", "resolved"}
+WORDS = {"contact_wrote", "wrote_after_end"}
 ENDS = ALL_CLEARS | {"no_all_clear", "other_alarm_open", "other_alarm_after_call", "lapsed"}
 ENDS_THAT_TELL_A_CALL = {"resolved_after_call", "other_alarm_after_call"}
 ARRIVALS = {"arrived", "last_seen_at_destination"}

@@ -12,14 +12,13 @@ def not_safe(family, person, text):
 @pytest.mark.parametrize(
     "text", ["I can't find her", "I'm at the bar and she's not here, call the police", None]
 )
-def test_a_helper_who_cannot_find_her_alerts_everybody_again(family, text):
+@pytest.mark.parametrize(("who", "other"), [("mum", "Bea"), ("bea", "Mum")])
+def test_any_contact_who_cannot_find_her_alerts_everybody_again(family, text, who, other):
     family.sos()
     family.text(family.mum, "On my way")
     family.wait(8)
-    not_safe(family, family.bea, text)
-    assert not family.wait(1), "only a helper resumes"
-    not_safe(family, family.mum, text)
-    assert "has not found" in read_by("Bea", family.wait(0.2))
+    not_safe(family, getattr(family, who), text)
+    assert "has not found" in read_by(other, family.wait(0.2))
 
 
 @pytest.mark.parametrize("text", ["NOT SAFE", None])

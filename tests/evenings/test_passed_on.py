@@ -28,6 +28,74 @@ def test_her_good_words_are_shown_and_are_no_bad_news(family, text):
     assert words(family) == [text]
 
 
+def pause(family):
+    family.sos()
+    family.text(family.mum, "OK")
+    family.wait(3)
+
+
+def close(family):
+    family.sos()
+    family.page(family.mum, "resolve_by_link")
+    family.wait(3)
+
+
+@pytest.mark.parametrize("before", [pause, close])
+@pytest.mark.parametrize(
+    ("who", "other", "text"),
+    [
+        ("mum", "Bea", "Flat tyre, I won't get there"),
+        ("bea", "Mum", "She just rang me screaming, call the police"),
+        ("bea", "Mum", "Sorry I can't go, a man has her phone"),
+    ],
+)
+def test_a_contacts_words_send_the_others_the_link(family, before, who, other, text):
+    before(family)
+    family.text(getattr(family, who), text)
+    [news] = family.wait(20)
+    assert (news.to, news.channel, news.template) == (other, "sms", "contact_wrote")
+    page = family.server.call("api.alert_by_link", token=news.token)
+    assert page["contact_messages"][-1]["text"] == text
+
+
+@pytest.mark.parametrize("before", [pause, close])
+@pytest.mark.parametrize("text", ["Thanks", "ok thanks", "No", "I can't", "Liked “Safe Route: …”"])
+def test_listed_words_and_reactions_wake_nobody(family, before, text):
+    before(family)
+    family.text(family.bea, text)
+    assert not family.wait(3)
+
+
+def test_many_words_make_one_message_a_minute_and_thanks_for_it_promise_nothing(family):
+    pause(family)
+    news = []
+    for n in range(8):
+        family.text(family.mum, f"passing house {n}")
+        news += family.wait(0.25)
+    assert [round(m.at - news[0].at) // 60 for m in news + family.wait(5)] == [0, 1, 2]
+    assert "NOT count on you" in family.text(family.bea, "OK")
+
+
+@pytest.mark.parametrize(("way", "told"), [("sms", {"Mum"}), ("page", set())])
+def test_words_from_just_before_the_pause_are_told_unless_the_helper_saw_them(family, way, told):
+    family.sos()
+    family.text(family.bea, "She just rang me screaming")
+    if way == "sms":
+        family.text(family.mum, "OK")
+    else:
+        family.page(family.mum, "acknowledge_by_link")
+    assert {m.to for m in family.wait(3) if m.template == "contact_wrote"} == told
+
+
+@pytest.mark.parametrize("before", [pause, close])
+@pytest.mark.parametrize("for_good", [False, True])
+def test_a_lost_message_about_words_is_sent_again(family, before, for_good):
+    before(family)
+    family.evening.provider.loses(for_good=for_good)
+    family.text(family.mum, "Her bag is on the bench")
+    assert [m.template for m in family.wait(10)] == ["contact_wrote"]
+
+
 def test_texts_are_limited_and_our_answer_stays_true(family):
     family.oversleep()
     for person, field, most in (

@@ -12,6 +12,7 @@ from tests.evenings.record import (
     GRACE_S,
     REPEATS,
     WARNINGS,
+    WORDS,
     Findings,
     Record,
 )
@@ -110,7 +111,8 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
             yield told, "her missed deadline was no news", due
         for closed in r.of(her, "closed"):
             was_overdue = any(m.alert == closed.alert for m in r.sent(her, {"alert_overdue"}))
-            if closed.is_over and was_overdue and _next_act(r, her, closed.at) > closed.at + 30:
+            is_told = was_overdue and not any(f.is_silent for f in r.of(her, "pressed"))
+            if closed.is_over and is_told and _next_act(r, her, closed.at) > closed.at + 30:
                 told = [m for m in r.sent(her, {"watch_ended"}) if "#timer" in m.text]
                 yield told, "she believed that she was still watched", closed.at
 
@@ -175,7 +177,9 @@ def one_story(r: Record, her: str) -> Findings:
         # A watch's alarm restarts tiers that have run out.
         causes = r.of(her, "pressed") + r.sent(her, CONCERNS, who)
         yield len(calls) <= len(causes), "one call was told twice", r.until
-        news = [m.alert for m in r.sent(her, ENDS, who)]
+        # Her own all-clear follows a contact's if somebody has doubted that one.
+        is_doubted = bool(r.of(her, "texted") or r.of(her, "remarked") or r.sent(her, WORDS))
+        news = [(m.alert, is_doubted and m.template == "resolved") for m in r.sent(her, ENDS, who)]
         yield len(news) == len(set(news)), "an end was told twice", r.until
     for said in r.of(her, "said_home")[:1] if not r.of(her, "pressed", "ended") else ():
         for m in r.sent(her, CONCERNS, until=said.at)[-1:] if said.by in ("sms", "link") else ():

@@ -15,6 +15,10 @@ EVASIVE = (
 HELPING = ("ok!", "On my way", "OK, calling her", "I'll go right now", "Ya voy", "J'arrive")
 SAFE = ("She is safe", "she's home, thanks!", "Yes, she's fine", "Está a salvo")
 CANNOT = ("Sorry I can't go", "I can't, I'm in Leeds", "No puedo", "Ich kann leider nicht")
+FREE = (
+    "She just rang me screaming", "Flat tyre, I won't get there", "Her bag is here on the bench",
+    "The barman saw her leave with a man", "Stuck in traffic", "Su teléfono está apagado",
+)  # fmt: skip
 DOUBTFUL = (
     "Is she safe?", "She is safe?", "I hope she is safe", "OK?", "ok but I am in Spain", "Thanks",
     "She will be home soon", "Yes, who is this", "no she is safe", "She is safe if he left",

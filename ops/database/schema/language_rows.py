@@ -161,7 +161,7 @@ def _other_templates(texts: Texts) -> Iterator[_Template]:
         yield name, "sms", None, f"Safe Route: {body}"
         yield name, "email", f"Safe Route: {_FINAL_LINK.sub('', sentence)}", body
         yield name, "web_push", "Safe Route", f"{_FINAL_LINK.sub('.', sentence)} {texts['notice']}"
-    for name in ("call_walker", "do_not_call_walker"):
+    for name in ("call_walker", "do_not_call_walker", "words_are_kept", "words_are_shown"):
         yield name, "sms", None, texts[name]
     for name, body in texts["messengers"].items():
         yield name, "web_push", "Safe Route", body

@@ -172,6 +172,7 @@ async def test_an_open_page_updates_as_the_alert_changes(town: Town, page: Page)
     await page.clock.run_for(16_000)
     await expect(state).to_have_text("Someone is responding.")
     await expect(page.locator(":focus")).to_have_text("I’ll help")
+    await expect(page.get_by_role("button", name=NOT_FOUND)).to_be_visible()
 
     await page.context.set_offline(True)
     await page.clock.run_for(150_000)

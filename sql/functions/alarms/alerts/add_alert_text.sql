@@ -24,18 +24,23 @@ begin
         return true; -- A phone may send the same automatic reply to each of our answers.
     elsif p_text = '' or cardinality(v_earlier) >= v_most then
         return false;
-    elsif p_is_news then
+    elsif p_is_news and p_contact_id is null and p_alert.ended_at is null then
         perform core.apply_alert_event(p_alert, 'wrote', 'walker', v_content);
-        perform core.enqueue_task('alarm', 'escalate', '[]');
+    elsif p_is_news then
+        perform core.append_alert_event(p_alert.alert_id, v_event, null, v_content || jsonb_build_object(
+            'is_news', true, 'by', case when p_contact_id is null then 'walker' else 'contact' end
+        ));
+        perform core.schedule_review(p_alert.alert_id, clock_timestamp());
     else
         perform core.append_alert_event(p_alert.alert_id, v_event, null, v_content);
     end if;
+    perform core.enqueue_task('alarm', 'escalate', '[]') where p_is_news;
     return true;
 end
 $$;
 
 comment on function core.add_alert_text(core.alerts, uuid, text, boolean, timestamptz) is
 'Puts a text of a contact, or of the walker if p_contact_id is null, on the page of a locked alert. Returns whether '
-'it is there, because each author has a limit. With p_is_news, the walker''s text is bad news, of which the contacts '
-'are told.';
+'it is there, because each author has a limit. With p_is_news, the contacts are told of the text: as bad news if it '
+'is the walker''s and the alert is open, and otherwise as core.unheard_words says.';
 grant execute on function core.add_alert_text(core.alerts, uuid, text, boolean, timestamptz) to saferoute_tasks;

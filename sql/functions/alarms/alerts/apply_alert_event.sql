@@ -153,7 +153,7 @@ begin
     -- Further news must not postpone the news before it.
     on conflict (alert_id, kind) do update set due_at = excluded.due_at where excluded.kind <> 'updated';
     if v_step.ledger_event is not null then
-        perform core.append_alert_event(p_alert.alert_id, v_step.ledger_event, null, p_content - 'shown' || jsonb_build_object('by', p_actor));
+        perform core.append_alert_event(p_alert.alert_id, v_step.ledger_event, null, jsonb_build_object('by', p_actor) || p_content - 'shown');
     end if;
     return p_alert;
 end

@@ -3,10 +3,11 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return exists (select from core.shown_open_alerts as a where a.user_id = p_user_id and a.is_silent);
+    return exists (select from core.shown_unsettled_alerts as a where a.user_id = p_user_id and a.is_silent);
 end
 $$;
 
 comment on function core.is_hiding(uuid) is
-'Returns whether the walker has an open silent alert, so that her phone must stay quiet.';
+'Returns whether the walker has a silent alert that is open, or that a contact has closed within the last hour. '
+'Her phone must then stay quiet.';
 grant execute on function core.is_hiding(uuid) to saferoute_api, saferoute_tasks;

@@ -13,14 +13,11 @@ begin
     perform set_config('synchronous_commit', 'on', true);
     perform core.append_alert_event(p_alert_id, 'not_safe', null, v_content);
     if v_alert.ended_at is not null then
-        v_alert := core.apply_alert_event(v_alert, 'reopened', 'contact', v_content);
-        perform core.copy_contacts(array[p_alert_id], v_alert.user_id, null) where not v_alert.holds_contacts;
+        v_alert := ops.reopen_alert(p_alert_id, v_content);
         v_entries := core.notify_walker(v_alert, 'reopened');
     else
         update core.owed_messages as o set due_at = clock_timestamp()
-        from core.alert_recipients as r
-        where o.alert_id = p_alert_id and o.kind = 'no_news'
-            and r.alert_id = p_alert_id and r.contact_id = p_contact_id and r.acknowledged_at is not null;
+        where o.alert_id = p_alert_id and o.kind = 'no_news';
         if not found then
             return false;
         end if;
@@ -34,7 +31,6 @@ end
 $$;
 
 comment on function ops.resume_alert(uuid, uuid, text) is
-'Records a contact''s word that the walker is not safe. Returns whether everybody is alerted again, because that '
-'contact was helping or may reopen the alert. It is SECURITY DEFINER because reopening reads the walker''s contacts '
-'and walk, and notifies her.';
+'Records a contact''s word that the walker is not safe. Returns whether everybody is alerted again, because the '
+'escalation was paused or that contact may reopen the alert. It is SECURITY DEFINER because it notifies the walker.';
 grant execute on function ops.resume_alert(uuid, uuid, text) to saferoute_api, saferoute_tasks;

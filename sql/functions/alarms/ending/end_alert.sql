@@ -15,7 +15,10 @@ begin
         perform core.fail('SR090', format('alert %s', p_alert_id));
     end if;
     v_alert := core.lock_alert(v_told.alert_id);
-    v_event := case when v_alert.ended_at is null then core.uncovered_event(v_alert, p_alert_id, p_state, p_news, p_said_at) end;
+    v_event := case
+        when v_alert.ended_at is null or core.is_closure_provisional(v_alert) and not v_alert.is_duress
+            then core.uncovered_event(v_alert, p_alert_id, p_state, p_news, p_said_at)
+    end;
     if v_event is not null then
         v_code := core.try_code(p_user_id, p_code);
         if v_code = 'wrong' then

@@ -8,6 +8,7 @@ as $$
 declare
     v_code constant text := core.try_code(p_user_id, p_code);
     v_alert core.alerts;
+    v_confirms boolean;
     v_entries core.inbox_entries [] := '{}';
     -- A retry may arrive after the walker has called for help again, and must not end that new alert.
     v_is_retry constant boolean := exists (
@@ -39,9 +40,16 @@ begin
             v_entries := v_entries || core.inbox_entry(v_alert, p_user_id, p_state, '{}');
         end if;
     end loop;
+    -- Both codes confirm a contact's all-clear, because an onlooker could notice whether her silence ends.
+    perform core.make_end_final(a.alert_id)
+    from core.shown_unsettled_alerts as a
+    where a.user_id = p_user_id and a.ended_at is not null and a.alert_id = coalesce(p_alert_id, a.alert_id)
+        and core.news_since(a.alert_id, p_said_at, a.alert_id = p_alert_id, p_ended_walks) = '{}';
+    v_confirms := found;
     -- The duress code warns the contacts even if nothing was open, unless this is a drill or a retry. This step
     -- adds 2 to 3 ms to a call that takes 28 ms with the cancel code.
-    if v_code = 'duress' and p_code <> '' and not exists (select from core.alerts as a where a.alert_id = p_alert_id and (a.is_duress or a.is_drill)) then
+    if v_code = 'duress' and (p_code <> '' or v_confirms)
+        and not exists (select from core.alerts as a where a.alert_id = p_alert_id and (a.is_duress or a.is_drill)) then
         perform core.raise_hidden_alert(p_user_id, null);
     end if;
     perform core.enqueue_task('alarm', 'escalate', '[]');
@@ -51,5 +59,5 @@ end
 $$;
 
 comment on function core.end_alerts(uuid, uuid, text, text, timestamptz, uuid[]) is
-'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. An alert with newer bad news stays open (core.news_since). The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
+'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. An alert with newer bad news stays open (core.news_since). The end of one that a contact has just closed becomes final. The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
 grant execute on function core.end_alerts(uuid, uuid, text, text, timestamptz, uuid[]) to saferoute_api;

@@ -8,7 +8,9 @@ begin
     end if;
     return jsonb_build_object(
         'ended_by', nullif(p_alert.ended_by_role, 'time'),
-        'ended_by_name', core.contact_name(p_alert, p_alert.ended_by, p_reader_id)
+        'ended_by_name', case p_alert.ended_by_role
+            when 'contact' then core.contact_name(p_alert, p_alert.ended_by, p_reader_id)
+        end
     );
 end
 $$;

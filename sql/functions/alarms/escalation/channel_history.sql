@@ -1,7 +1,8 @@
 create or replace function core.channel_history(p_alert core.alerts, p_contact_id uuid, p_address_digest bytea)
 returns table (
     known_news integer, told_tier smallint, tried_tier smallint, has_notice boolean, was_queued boolean,
-    may_have_arrived boolean, is_failing boolean, news_failures bigint, notice_failures bigint, failed_at timestamptz
+    may_have_arrived boolean, is_failing boolean, news_failures bigint, notice_failures bigint, failed_at timestamptz,
+    words_told_until timestamptz, last_left_at timestamptz
 )
 language sql stable parallel safe security invoker
 as $$
@@ -13,11 +14,16 @@ select
     bool_or(f.is_notice and f.has_left) is true,
     count(*) > 0,
     bool_or(core.may_have_arrived(d)) is true,
-    (max(d.queued_at) filter (where f.has_failed)
+    -- A call would stand in for a failing number, and could tell only the all-clear that these words doubt.
+    (max(d.queued_at) filter (where f.has_failed and not core.tells_words(d.kind))
         > coalesce(max(d.queued_at) filter (where f.has_left), '-infinity')) is true,
     count(*) filter (where f.has_failed and d.news = p_alert.news and not f.is_notice),
     count(*) filter (where f.has_failed and f.is_notice),
-    max(d.next_attempt_at) filter (where f.has_failed)
+    max(d.next_attempt_at) filter (where f.has_failed),
+    -- Good news does not make anybody look for words that came after it.
+    max(least(d.queued_at, case d.kind when 'resolved' then p_alert.ended_at end))
+        filter (where f.has_left and d.kind not in ('acknowledged', 'reminder', 'call_cancelled')),
+    max(coalesce(d.sent_at, d.queued_at)) filter (where f.has_left)
 from core.alert_deliveries as d
 cross join lateral (
     select
@@ -29,8 +35,8 @@ cross join lateral (
             d.queued_at >= p_alert.notice_at or p_alert.ended_at is not null and d.news >= p_alert.news
         )) is true as is_notice,
         case
-            when d.kind not in ('acknowledged', 'reminder', 'call_cancelled') and d.first_news <= d.news
-                then int4range(d.first_news, d.news, '[]')
+            when d.kind not in ('acknowledged', 'reminder', 'call_cancelled') and not core.tells_words(d.kind)
+                and d.first_news <= d.news then int4range(d.first_news, d.news, '[]')
         end as told
 ) as f
 where d.alert_id = p_alert.alert_id and d.contact_id = p_contact_id and d.address_digest = p_address_digest

@@ -1,7 +1,11 @@
 create or replace function core.event_of_kind(p_kind text) returns text
 language sql stable parallel safe security invoker
 as $$
-select case p_kind when 'alert' then 'raised' when 'call_cancelled' then 'updated' else p_kind end
+select case
+    when p_kind = 'alert' then 'raised'
+    when p_kind = 'call_cancelled' or core.tells_words(p_kind) then 'updated'
+    else p_kind
+end
 $$;
 
 comment on function core.event_of_kind(text) is

@@ -4,6 +4,8 @@ as $$
 select
     p_delivery.state = 'queued' and p_delivery.channel <> 'live' and p_delivery.address is not null
     and case
+        when core.tells_words(p_delivery.kind)
+            then (p_alert.state = 'acknowledged' or p_alert.ended_by_role = 'contact') is true
         when p_alert.ended_at is not null then p_delivery.kind = p_alert.state
         when p_delivery.kind in ('alert', 'duress', 'updated') then p_alert.is_duress = (p_delivery.kind = 'duress')
         else p_delivery.kind = p_alert.notice

@@ -35,8 +35,12 @@ decided as materialized (
             when c.notice_failures >= case c.channel when 'sms' then 7 else 3 end then null
             -- Only she can take a call for help back, so it is still told after a contact has closed the alert.
             when p_alert.ended_by_role = 'contact' and c.known < p_alert.call_news then 'notice'
-            when c.has_notice then null
-            when core.is_notice_for(p_alert, c.contact_id, c.address, c.acknowledged_at, c.was_alerted) then 'notice'
+            when not c.has_notice
+                and core.is_notice_for(p_alert, c.contact_id, c.address, c.acknowledged_at, c.was_alerted) then 'notice'
+            when not c.takes_news or p_alert.is_drill or c.news_failures >= 7 then null
+            -- Nobody watches a page, and no tier is going to send its link.
+            when p_alert.state = 'acknowledged' or p_alert.ended_by_role = 'contact'
+                then core.unheard_words(p_alert, c.contact_id, c.words_told_until)
         end as owed
     from channels as c
 )
@@ -47,23 +51,25 @@ select
         when core.alert_kind(p_alert) then coalesce(d.due_tier, d.first_tier, p_alert.tier) else 0
     end::smallint,
     d.known_news + 1,
-    case when m.failures > 0 then
+    greatest(case when m.failures > 0 then
         -- Some carriers report a phone that is off as a final error, so an SMS never pauses for long.
         d.failed_at + interval '1 minute' * 2 ^ least(m.failures - 1, case d.channel when 'sms' then 5 else 10 end)
-    end,
+    end, case when w.tells_words then d.last_left_at + interval '1 minute' end),
     case
         when p_alert.is_drill then 'drill'
         when m.kind in ('acknowledged', 'reminder') then 'helper'
         when d.owed = 'notice' then 'end'
         when d.known_news = 0 then 'alarm'
-        when d.known_news < p_alert.news then 'news'
+        when d.known_news < p_alert.news or w.tells_words then 'news'
         when d.told_tier > p_alert.tier_offset then 'repeat'
         else 'restart'
     end
 from decided as d
+cross join lateral (select core.tells_words(d.owed)) as w (tells_words)
 cross join lateral (
     select
         case
+            when w.tells_words then d.owed
             when d.owed = 'notice' then p_alert.notice
             when d.owed = 'news' and d.known_news > 0 and not p_alert.is_duress then 'updated'
             else core.alert_kind(p_alert)
@@ -75,7 +81,7 @@ $$;
 
 comment on function core.owed_deliveries(core.alerts) is
 'Decides what each address of each recipient is owed, by comparing the alert with what that address has had. It is '
-'owed at most one message: a tier or repeat, else the bad news that it lacks, else the alert''s notice. After a final '
-'failure the message is owed again at not_before, with a pause that doubles. The function sets no search_path, so '
-'that PostgreSQL can inline it.';
+'owed at most one message: a tier or repeat, else the bad news that it lacks, else the alert''s notice, else the words '
+'that it has not heard of. After a final failure the message is owed again at not_before, with a pause that doubles. '
+'The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.owed_deliveries(core.alerts) to saferoute_api, saferoute_tasks;

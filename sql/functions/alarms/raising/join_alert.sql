@@ -22,7 +22,8 @@ declare
                 and e.alert_id = p_alert.alert_id and e.content ->> 'position_from' = 'app' and e.at > j.started_at
         ));
     v_is_running boolean := not v_is_call and p_alert.state = 'acknowledged'
-        or (p_alert.cause = 'sos' or not v_is_call) and exists (select from core.owed_messages as o where o.alert_id = p_alert.alert_id and o.kind = 'tier');
+        or (p_alert.cause = 'sos' and p_alert.headline is distinct from 'reopened' or not v_is_call)
+        and exists (select from core.owed_messages as o where o.alert_id = p_alert.alert_id and o.kind = 'tier');
     v_is_later_walk constant boolean := not v_is_call and exists (
         select from core.journeys as j
         where j.journey_id = p_alert.journey_id and j.started_at < (v_facts #>> '{walk,started_at}')::timestamptz

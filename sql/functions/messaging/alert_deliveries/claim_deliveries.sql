@@ -31,8 +31,11 @@ begin
             perform core.note_failed(v_delivery.claim_id, 'no attempt came to its end', null, true);
             continue;
         end if;
-        if v_delivery.kind <> v_alert.notice and v_delivery.attempts = 1 then
-            perform core.schedule_review(v_alert.alert_id, clock_timestamp()); -- The notice has waited for this news.
+        -- The notice may have waited for this message, or somebody's words for the notice.
+        if v_alert.notice is not null and v_delivery.attempts = 1 then
+            perform core.schedule_review(v_alert.alert_id, clock_timestamp())
+            where v_delivery.kind <> v_alert.notice
+                or core.unheard_words(v_alert, v_delivery.contact_id, null) is not null;
         end if;
         if v_facts ->> 'language' is distinct from v_delivery.language then
             v_facts := core.message_facts(v_alert, v_delivery.language);

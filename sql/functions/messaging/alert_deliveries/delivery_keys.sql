@@ -15,7 +15,7 @@ begin
         );
     end if;
     return jsonb_strip_nulls(jsonb_build_object('chat', core.messenger_address(p_delivery), 'button', case
-        when p_alert.ended_at is null and p_delivery.kind not in ('acknowledged', 'call_cancelled')
+        when p_alert.ended_at is null and p_delivery.kind not in ('acknowledged', 'call_cancelled', 'contact_wrote')
             then core.message_template('help_button', p_delivery.channel, p_delivery.language) ->> 'body'
     end));
 end

@@ -8,21 +8,31 @@ declare
     v_alert constant core.alerts := core.lock_alert(p_question.alert_id);
     v_content constant jsonb := jsonb_build_object('contact_id', p_question.contact_id, 'means', p_means);
     v_result text;
+    v_meaning text;
+    v_is_news boolean;
     v_is_shown boolean;
 begin
     if p_event = 'not_safe' and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means) then
         v_result := 'resumed';
     end if;
-    if p_text is not null and (p_question.state = 'waiting' or v_result = 'resumed') then
-        v_is_shown := core.add_alert_text(v_alert, p_question.contact_id, p_text, false, p_at);
+    if p_text is not null then
+        -- Only a person can tell whether words that we do not know are bad news.
+        v_meaning := core.reply_meaning(p_text, 'contact', p_question.from_name);
+        v_is_news := v_result is null and not core.is_good_news(v_meaning) and v_meaning <> 'reaction'
+            and not core.says_only(p_text, 'contact', '{filler,no,cannot}');
+        if p_question.state = 'waiting' or v_result = 'resumed'
+            or v_is_news and p_question.kind = 'all_clear' and ops.may_reopen(v_alert, p_question.contact_id)
+        then
+            v_is_shown := core.add_alert_text(v_alert, p_question.contact_id, p_text, v_is_news, p_at);
+        end if;
     end if;
 
     if v_result is not null then
         return jsonb_build_object('result', v_result);
-    elsif p_question.kind = 'all_clear' and p_event in ('explain', 'not_safe') then
+    elsif p_question.kind = 'all_clear' and (p_event in ('explain', 'not_safe') or v_is_shown) then
         return jsonb_build_object('result', 'ended', 'template', case
-            when 'filler' = all(select c.meaning from core.reply_clauses(p_text, 'contact', null) as c)
-                then 'reply_ended'
+            when v_is_shown then 'reply_shown_after_end'
+            when core.says_only(p_text, 'contact', '{filler}') then 'reply_ended'
             when ops.may_reopen(v_alert, p_question.contact_id) then 'reply_may_reopen' else 'reply_ended_unheard'
         end);
     elsif p_question.state = 'closed' then

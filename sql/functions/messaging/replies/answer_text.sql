@@ -9,7 +9,7 @@ declare
     v_reply record;
     v_best core.questions;
     v_is_ambiguous boolean;
-    v_is_shown boolean;
+    v_shown text;
 begin
     select
         array_agg(m.question order by m.ordinality) filter (where m.is_match) as questions,
@@ -32,7 +32,7 @@ begin
     if v_reply.events[1] = 'sos' and not v_is_ambiguous then
         perform core.keep_watching(v_best.user_id, true);
     elsif not v_reply.is_calm or v_reply.own_meaning is not null then
-        v_is_shown := core.pass_on_text(v_reply.own, v_reply.own_meaning, v_text, p_at);
+        v_shown := core.pass_on_text(v_reply.own, v_reply.own_meaning, v_text, p_at);
     end if;
 
     if v_best.kind is null then
@@ -41,7 +41,16 @@ begin
         select w.answer, w.delivery_ids into answer, delivery_ids
         from core.ask_whom(v_reply.questions, v_reply.meanings) as w;
     elsif v_best.contact_id is null then
-        answer := core.answer_walker(v_best, v_reply.events[1], v_reply.meanings[1], v_text, v_is_shown, p_at);
+        answer := core.answer_walker(
+            v_best, v_reply.events[1], v_reply.meanings[1], v_text, v_shown is not distinct from 'open', p_at
+        );
+        -- She must know who can read her words.
+        answer := answer || case
+            when v_shown = 'kept' then '{"advice": "words_are_kept"}'
+            when v_shown is distinct from 'closed' then '{}'
+            when answer ->> 'template' = 'reply_idle' then '{"template": "reply_shown_closed"}'
+            else '{"advice": "words_are_shown"}'
+        end::jsonb;
     else
         -- One reply answers all open alerts of a walker.
         for v_nth in reverse cardinality(v_reply.questions)..1 loop

@@ -13,6 +13,14 @@ begin
     select w.* into v_watch from core.watches as w where w.journey_id = v_link.journey_id for no key update;
 
     if p_event = 'sos' then
+        perform ops.reopen_alert(a.alert_id, '{"by": "walker"}')
+        from (
+            select u.alert_id, u.ended_at from core.shown_unsettled_alerts as u
+            where u.user_id = v_link.user_id and not u.is_drill
+            order by u.ended_at desc nulls first
+            limit 1
+        ) as a
+        where a.ended_at is not null;
         v_result := case core.raise_alert(
             null, v_link.user_id, v_link.journey_id, 'sos', null, null, p_text, null, false, p_at
         ) ->> 'told' when '0' then 'sos_alone' else 'sos_raised' end;

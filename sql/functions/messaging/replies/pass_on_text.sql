@@ -1,5 +1,5 @@
 create or replace function core.pass_on_text(p_own core.questions, p_meaning text, p_text text, p_at timestamptz)
-returns boolean
+returns text
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -7,7 +7,8 @@ declare
     -- Only a person can tell whether words that we do not know are bad news.
     v_is_news constant boolean := (core.is_good_news(p_meaning) or p_meaning = 'reaction') is not true;
     v_watch core.watches;
-    v_is_shown boolean;
+    v_alert core.alerts;
+    v_shown_in uuid[];
 begin
     if p_meaning = 'coming' or p_meaning is not null and v_is_news then
         perform core.keep_watching(p_own.user_id, v_is_news);
@@ -21,15 +22,27 @@ begin
             v_watch, 'reply', null, null, jsonb_build_object('text', p_text), coalesce(p_at, clock_timestamp())
         ));
     end if;
-    select bool_or(core.add_alert_text(a, null, p_text, v_is_news, p_at) and o.alert_id is not null) into v_is_shown
-    from core.alerts as a
-    left join core.shown_open_alerts as o on a.alert_id = o.alert_id
-    where a.user_id = p_own.user_id and a.ended_at is null and not a.is_drill;
-    return v_is_shown is true;
+    for v_alert in
+        select a.* from core.alerts as a
+        where a.user_id = p_own.user_id and not a.is_drill and (a.ended_at is null or ops.may_reopen(a, null))
+    loop
+        -- Her thanks for a contact's all-clear must wake nobody.
+        if core.add_alert_text(v_alert, null, p_text, v_is_news and (
+            v_alert.ended_at is null or not core.says_only(p_text, 'walker', '{filler}')
+        ), p_at) then
+            v_shown_in := v_shown_in || v_alert.alert_id;
+        end if;
+    end loop;
+    return coalesce((
+        select case when bool_or(u.ended_at is null) then 'open' when count(*) > 0 then 'closed' end
+        from core.shown_unsettled_alerts as u
+        where u.alert_id = any(v_shown_in)
+    ), case when v_watch.journey_id is not null and p_text <> '' then 'kept' end);
 end
 $$;
 
 comment on function core.pass_on_text(core.questions, text, text, timestamptz) is
-'Adds a walker''s SMS to her open alerts, and returns whether one that she knows of shows it. Her watch keeps it for '
-'an alarm that may follow. p_meaning is null if the text seems to be about somebody else.';
+'Adds a walker''s SMS to her open alerts, and to one that can still be reopened. Her watch keeps it for an alarm that '
+'may follow. Returns open or closed if an alert that she knows of shows it, else kept if her watch has it, else null. '
+'p_meaning is null if the text seems to be about somebody else.';
 grant execute on function core.pass_on_text(core.questions, text, text, timestamptz) to saferoute_tasks;

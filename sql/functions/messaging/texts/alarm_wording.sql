@@ -47,7 +47,7 @@ begin
             where a.user_id = p_alert.user_id and a.ended_at is null and (a.is_silent or a.is_duress)
         );
     end if;
-    if p_alert.is_silent and not p_alert.is_drill and p_delivery.kind in ('alert', 'updated') then
+    if p_alert.is_silent and not p_alert.is_drill and p_delivery.kind in ('alert', 'updated', 'contact_wrote') then
         v_advice := 'do_not_call_walker';
     end if;
 

@@ -8,7 +8,11 @@ declare
     v_other constant record := ops.other_open_alarm(p_alert.alert_id, p_delivery.contact_id, p_delivery.address);
     v_warned core.alert_deliveries;
 begin
-    if v_other.kind is not null then
+    if core.tells_words(p_delivery.kind) then
+        return v_ended || jsonb_build_object(
+            'template', p_delivery.kind, 'advice', case when p_alert.is_silent then 'do_not_call_walker' end
+        );
+    elsif v_other.kind is not null then
         select d.* into v_warned from core.alert_deliveries as d where d.delivery_id = v_other.delivery_id;
         perform core.copy_alert_messages(p_alert.alert_id, v_warned.alert_id)
         where p_alert.ended_by_role = 'contact' and p_known_news < p_alert.news;
@@ -33,6 +37,6 @@ end
 $$;
 
 comment on function core.end_wording(core.alerts, core.alert_deliveries, integer) is
-'Chooses the template for the end of an alert, and returns it with who ended the alert. If another alert of the '
-'walker is open, the message is no all-clear, and has that alert''s link.';
+'Chooses the template for a message about an alert that has ended, and returns it with who ended it. If another '
+'alert of the walker is open, the news of the end is no all-clear, and has that alert''s link.';
 grant execute on function core.end_wording(core.alerts, core.alert_deliveries, integer) to saferoute_tasks;

@@ -31,13 +31,16 @@ begin
         perform core.raise_hidden_alert(p_link.user_id, null) where v_code = 'duress';
         return null;
     elsif (v_warning ->> 'can_end')::boolean
-        and (v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id)) then
+        and (v_code = 'right' or v_code = 'duress' and exists (
+            select from core.shown_unsettled_alerts as a where a.user_id = p_link.user_id
+        )) then
         -- A code ends all her alerts. Without one that is open, core.end_journey raises the hidden alert, with its walk.
         perform core.end_alerts(p_link.user_id, null, p_code, 'resolved', p_as_of, v_walks);
     end if;
     perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved', p_as_of, v_walks)
-    from core.shown_open_alerts as a
-    where (v_warning ->> 'can_end')::boolean and a.user_id = p_link.user_id and not a.is_silent and not a.is_drill;
+    from core.shown_unsettled_alerts as a
+    where (v_warning ->> 'can_end')::boolean and a.user_id = p_link.user_id and not a.is_silent and not a.is_drill
+        and (a.ended_at is null or a.cause <> 'sos');
     -- During an alarm the button reads "I am safe", which does not say where she is. Her last position then decides on the arrival.
     perform core.end_journey(p_link.user_id, j.journey_id, null, case when v_warning ->> 'state' <> 'alarm' then true end, p_code)
     from core.journeys as j where j.journey_id = p_link.journey_id and j.erasing_since is null;

@@ -38,16 +38,17 @@ begin
     -- "I am home" answers the alarm of her watch, or of an earlier one. A call for help needs an answer of its own.
     if v_code <> 'wrong' and (
         select bool_and(a.cause is distinct from 'sos') from core.shown_open_alerts as a where a.user_id = p_user_id and not a.is_drill
-    ) then
+    ) is not false then
         select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved', p_ended_at, p_journey_id || array(
             select w.journey_id from core.watches as w where w.user_id = p_user_id and w.ended_at >= v_began_at
         ))) into v_ended_alerts
-        from core.shown_open_alerts as a
-        where a.user_id = p_user_id and not a.is_drill and (
+        from core.shown_unsettled_alerts as a
+        where a.user_id = p_user_id and not a.is_drill and a.cause <> 'sos' and (
             -- Any end answers an alarm that had nobody to go to, or it would wake a contact who accepts hours later.
             p_has_arrived or a.state = 'active' and not exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id)
         ) and (
-            select bool_and(w.ended_at is not null) and (max(w.ended_at) >= now() or a.raised_at < v_journey.started_at)
+            select bool_and(w.ended_at is not null)
+                and (max(w.ended_at) >= now() or a.raised_at < v_journey.started_at or a.ended_at is not null)
             from core.watches as w
             where w.user_id = p_user_id and w.alert_id is not null and (core.alert_of_watch(w)).alert_id = a.alert_id
         );

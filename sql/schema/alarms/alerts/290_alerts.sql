@@ -69,7 +69,7 @@ comment on column core.alerts.tier_offset is 'The offset added to the tiers of c
 comment on column core.alerts.ended_by is 'The contact who resolved the alert; null if no contact did.';
 comment on column core.alerts.holds_contacts is 'Whether a change of core.contacts needs the cancel code to reach core.alert_recipients.';
 comment on column core.alerts.headline is 'The message template with which the latest restart of the escalation begins; null if it was never restarted.';
-comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, contact, operator or time; null while it is open.';
+comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, contact, operator or time; null while it is open. It becomes walker if she confirms what a contact has said.';
 comment on column core.alerts.closed_by is 'The contacts who have said that the walker is safe. A duress alert needs two, and sends no further tier to the first.';
 comment on column core.alerts.shown_holds_contacts is 'The value of holds_contacts when the alert ended on the walker''s side. A later change of contacts must not show, because only a hidden alert notices it.';
 comment on column core.alerts.kept_facts is 'The walker''s phone number and walk (start, destination, route) as they were when the alert began, so that whoever holds the phone cannot take them from the contacts. The notes of her walk are only ever added to. It is cleared when the alert ends.';
@@ -149,7 +149,7 @@ comment on column core.alert_deliveries.alert_id is 'The alert that the message 
 comment on column core.alert_deliveries.user_id is 'The walker; null once they are erased.';
 comment on column core.alert_deliveries.contact_id is 'The emergency contact; null for a message to the walker. There is no foreign key, because the delivery must stay on record after the contact is deleted.';
 comment on column core.alert_deliveries.recipient_id is 'The contact''s account, if they have one. Its inbox, browsers and webhooks receive the alert.';
-comment on column core.alert_deliveries.kind is 'The kind of message: alert, or a later message about it (updated, acknowledged, reminder, call_cancelled, duress, cancelled, resolved or lapsed).';
+comment on column core.alert_deliveries.kind is 'The kind of message: alert, or a later message about it (updated, acknowledged, reminder, call_cancelled, contact_wrote, wrote_after_end, duress, cancelled, resolved or lapsed).';
 comment on column core.alert_deliveries.channel is 'The channel: live (an inbox entry, which the live gateway sends), sms, voice, email, web_push (a browser), fcm (a native app) or webhook.';
 comment on column core.alert_deliveries.address is 'The phone number, e-mail address or URL at the time of the alert; null for live, and once the walker or the contact is erased.';
 comment on column core.alert_deliveries.address_digest is 'SHA-256 of the alert, channel and address. It identifies the messages to one address.';

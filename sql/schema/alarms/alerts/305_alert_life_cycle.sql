@@ -109,7 +109,7 @@ from (
     ('active acknowledged', 'resolved', 'contact', 'resolved', '{ended}', null, null, 'resolved'),
     ('duress duress_acknowledged', 'resolved', 'contact', null, '{}', '{}', null, 'said_safe'),
     ('duress duress_acknowledged', 'resolved', 'contacts', 'resolved', '{ended}', null, null, 'resolved'),
-    -- ops.may_reopen says by whom and for how long. A hidden alert stays hidden.
+    -- ops.may_reopen says by whom and for how long. The walker's cry by SMS does the same. A hidden alert stays hidden.
     ('resolved', 'reopened', 'contact', 'active', '{tier,lapse}', '{ended}', 'reopened', 'reopened'),
     ('countdown active acknowledged duress duress_acknowledged', 'resolved', 'operator', 'resolved', '{ended}', null, null, 'resolved'),
     ('countdown active acknowledged duress duress_acknowledged', 'lapsed', 'time', 'lapsed', '{ended}', null, null, 'lapsed')

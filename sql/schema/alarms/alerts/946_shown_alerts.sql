@@ -41,6 +41,26 @@ from core.alerts as a
 where a.ended_at is null and a.shown_ended_at is null;
 comment on view core.shown_open_alerts is 'The alerts that their walker sees as open, with only the columns that the live gateway and the ingest role may read.';
 
+create or replace view core.shown_unsettled_alerts with (security_invoker = true) as
+select
+    a.alert_id,
+    a.user_id,
+    a.cause,
+    a.state,
+    a.is_silent,
+    a.is_drill,
+    a.raised_at,
+    a.ended_at
+from core.alerts as a
+where
+    a.ended_at is null and a.shown_ended_at is null
+    or core.is_closure_provisional(a) and not a.is_duress and not a.is_drill and not exists (
+        select from core.shown_alerts as l
+        where l.user_id = a.user_id and not l.is_drill and l.raised_at > a.ended_at
+    );
+comment on view core.shown_unsettled_alerts is
+'The alerts that their walker sees as open, and her last one for an hour after a contact has closed it.';
+
 create or replace view core.shown_alert_deliveries with (security_invoker = true) as
 select
     d.delivery_id,
@@ -149,5 +169,6 @@ from core.alert_recipients as h
 where false;
 comment on view core.shown_alert_recipients is 'What a user''s data export shows of core.alert_recipients. It is always empty, because a row would reveal to an attacker that an alert still uses the earlier contacts.';
 
-grant select on core.shown_alerts, core.shown_alert_deliveries to saferoute_api, saferoute_tasks;
+grant select on core.shown_alerts, core.shown_unsettled_alerts, core.shown_alert_deliveries
+to saferoute_api, saferoute_tasks;
 grant select on core.shown_open_alerts to saferoute_api, saferoute_tasks, saferoute_live, saferoute_ingest;

@@ -10,7 +10,7 @@ select
             then
                 case
                     -- An "OK, thanks" would otherwise stop the escalation.
-                    when d.kind = 'acknowledged' or d.acknowledged_at is null and exists (
+                    when d.kind in ('acknowledged', 'contact_wrote') or d.acknowledged_at is null and exists (
                         select from core.alert_events as e
                         where
                             e.alert_id = d.alert_id and e.event = 'declined' and e.at > d.due_at - interval '2 minutes'

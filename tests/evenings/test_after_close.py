@@ -1,0 +1,171 @@
+"""For an hour after a contact has closed her alert, the walker is still heard."""
+
+import pytest
+
+from tests.evenings.family import Family, read_by
+from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
+
+LOST = "No I'm not home, I'm lost and my phone is dying"
+
+
+def close(family):
+    page = family.page(family.mum, "resolve_by_link")
+    family.wait(2)
+    return page
+
+
+def test_her_words_reach_the_page_and_every_phone_once_and_ring_nobody(family):
+    family.oversleep()
+    close(family)
+    answer = family.text(family.ana, LOST)
+    assert "contacts can read your message" in answer
+    assert "NO longer watch" in answer
+    news = family.wait(30)
+    assert sorted((m.to, m.channel) for m in news) == [("Bea", "sms"), ("Mum", "sms")]
+    assert all("Ana has sent a message" in m.text and m.token for m in news)
+    page = family.page(family.bea)
+    assert (page["state"], page["messages"][-1]["text"]) == ("resolved", LOST)
+    assert "everybody again" in family.text(family.bea, "NOT SAFE")
+
+
+def test_words_that_cross_the_all_clear_follow_it(family):
+    family.sos()
+    family.evening.provider.is_down(30)
+    family.page(family.mum, "resolve_by_link")
+    family.text(family.ana, LOST)
+    assert [m.template for m in family.wait(5) if m.to == "Bea"][-1] == "wrote_after_end"
+
+
+@pytest.mark.parametrize(("text", "minutes"), [("Thanks", 0), ("I'm fine", 0), (LOST, 60)])
+def test_courtesies_good_news_and_late_words_wake_nobody(family, text, minutes):
+    family.sos()
+    close(family)
+    family.wait(minutes)
+    assert ("can read" in family.text(family.ana, text)) == (minutes == 0)
+    assert not family.wait(3)
+
+
+def test_her_silence_lasts_and_her_next_alarm_is_silent_too(family):
+    family.oversleep(2)
+    family.sos(silent=True)
+    close(family)
+    assert family.text(family.ana, "he's still here") == ""
+    news = family.wait(20)
+    assert not [m for m in news if m.to == "Ana"]
+    first, alarm, *_ = (m.text for m in news if (m.to, m.channel) == ("Bea", "sms"))
+    assert "has not arrived" in alarm
+    assert "Do NOT call Ana" in first
+    assert "Do NOT call Ana" in alarm
+
+
+@pytest.mark.parametrize("end", ["an hour", "her all-clear", "a loud SOS"])
+def test_her_silence_ends(family, end):
+    family.sos(silent=True)
+    alert = close(family)["alert_id"]
+    if end == "her all-clear":
+        family.ana.rpc("resolve_alert", alert_id=alert)
+    elif end == "a loud SOS":
+        family.sos()
+    family.wait(60 if end == "an hour" else 1)
+    assert family.text(family.ana, "hello")
+
+
+@pytest.mark.parametrize("is_silent", [False, True])
+def test_a_cry_reopens_the_same_alert_with_its_position(family, is_silent):
+    family.sos(silent=is_silent)
+    before = close(family)
+    family.wait(7)
+    assert bool(family.text(family.ana, "help")) != is_silent
+    news = family.wait(1.5)
+    assert {m.to for m in news} == {"Bea", "Mum"}
+    assert {m.channel for m in news} == {"sms", "voice"}
+    for m in news:
+        assert (m.template, m.alert) == ("called_again", before["alert_id"])
+        assert ("Do NOT call Ana" in m.text) == is_silent
+        assert m.place is not None
+    assert family.page(family.bea)["messages"][-1]["text"] == "help"
+    assert family.ana.rpc("alert_status", alert_id=before["alert_id"])["state"] == "active"
+
+
+def says_home(family, way, alert, code=None):
+    ana = family.ana
+    if way == "sms":
+        family.text(ana, "HOME")
+    elif way == "link":
+        token = family.evening.record.sent("Ana", {"own_alarm_raised"})[0].token
+        family.server.call("api.check_in_by_link", token=token, answer="home", code=code)
+    elif way == "end_journey":
+        ana.rpc(way, journey_id=ana.walks[0], arrived=True, code=code)
+    else:
+        ana.rpc(way, code=code, **({} if way == "end_all_alerts" else {"alert_id": alert}))
+
+
+WAYS = ["link", "end_journey", "resolve_alert", "cancel_sos", "end_all_alerts"]
+
+
+@pytest.mark.parametrize("way", ["sms", *WAYS])
+def test_her_good_news_makes_the_end_final_and_wakes_nobody(family, way):
+    family.oversleep()
+    says_home(family, way, close(family)["alert_id"])
+    assert "NOBODY" in family.text(family.mum, "I can't reach her, tell her to ring me tomorrow")
+    assert not family.wait(10)
+    page = family.page(family.bea)
+    assert (page["can_reopen"], page["ended_by"], page["ended_by_name"]) == (False, "walker", None)
+
+
+def test_contacts_who_were_worried_hear_her_own_all_clear(family):
+    family.oversleep()
+    close(family)
+    family.text(family.ana, LOST)
+    family.wait(5)
+    family.text(family.ana, "HOME")
+    news = family.wait(5)
+    assert sorted(m.to for m in news) == ["Bea", "Mum"]
+    assert all("Ana has ended the alarm and is safe" in m.text for m in news)
+
+
+@pytest.mark.parametrize("way", ["sms", *WAYS])
+def test_only_her_code_makes_the_end_final(server, way):
+    family = Family(server, code=True)
+    family.oversleep()
+    alert = close(family)["alert_id"]
+    says_home(family, way, alert)
+    assert family.page(family.bea)["can_reopen"]
+    says_home(family, "end_all_alerts" if way == "end_journey" else way, alert, CANCEL_CODE)
+    assert family.page(family.bea)["can_reopen"] == (way == "sms")
+
+
+@pytest.mark.parametrize("way", ["sms", "end_journey"])
+def test_being_home_does_not_answer_an_sos(family, way):
+    family.oversleep(2)
+    family.sos()
+    says_home(family, way, close(family)["alert_id"])
+    assert family.page(family.bea)["can_reopen"]
+
+
+def test_a_delayed_all_clear_does_not_cover_her_later_words(family):
+    family.sos()
+    alert, said_at = close(family)["alert_id"], family.ana.clock()
+    family.wait(1)
+    family.text(family.ana, LOST)
+    family.ana.rpc("resolve_alert", alert_id=alert, said_at=said_at)
+    assert family.page(family.bea)["can_reopen"]
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_the_duress_code_looks_as_final_and_warns_her_contacts(server, way):
+    seen = []
+    for code in CANCEL_CODE, DURESS_CODE:
+        family = Family(server, code=True)
+        family.oversleep()
+        family.sos(silent=True)
+        says_home(family, way, close(family)["alert_id"], code)
+        assert ("forced" in read_by("Bea", family.wait(1))) == (code == DURESS_CODE)
+        seen.append(family.text(family.ana, "hello").partition("#")[0])
+    assert seen[0] == seen[1]
+
+
+def test_our_answer_says_that_an_alarm_would_show_her_words(family):
+    family.oversleep(10.5)
+    assert "If an alarm follows" in family.text(family.ana, "Staying at Tom's, don't tell mum")
+    assert "If an alarm follows" not in family.text(family.ana, "OK")
