@@ -87,6 +87,49 @@ def test_a_cry_reopens_the_same_alert_with_its_position(family, is_silent):
     assert family.ana.rpc("alert_status", alert_id=before["alert_id"])["state"] == "active"
 
 
+def test_contacts_have_time_to_answer_words_from_the_end_of_the_hour(family):
+    family.sos(silent=True)
+    close(family)
+    family.wait(55)
+    family.text(family.ana, "he is back, at the door")
+    family.wait(25)
+    assert family.text(family.ana, "he's inside") == ""
+    assert "everybody again" in family.text(family.bea, "NOT SAFE")
+
+
+def test_a_texted_code_is_news_and_so_is_her_good_news_after_it(server):
+    family = Family(server, code=True)
+    family.sos()
+    close(family)
+    for text in DURESS_CODE, "I'm fine":
+        family.text(family.ana, text)
+        assert "Ana has sent a message" in read_by("Bea", family.wait(3))
+
+
+def test_a_cry_reopens_a_hidden_alert_too_and_has_its_position(server):
+    family = Family(server, code=True)
+    family.sos(silent=True)
+    family.ana.cancels(forced=True)
+    family.wait(1)
+    family.page(family.bea, "resolve_by_link")
+    close(family)
+    family.text(family.ana, "help")
+    news = [m for m in family.wait(1.5) if (m.to, m.channel) == ("Bea", "sms")]
+    assert {m.template for m in news} == {"alert_sos", "duress"}
+    assert all(m.place is not None for m in news)
+
+
+@pytest.mark.parametrize(("call", "code"), [("raise_sos", None), ("end_all_alerts", DURESS_CODE)])
+def test_a_new_alert_without_a_position_takes_that_of_the_closed_one(server, call, code):
+    family = Family(server, code=True)
+    family.sos()
+    close(family)
+    family.ana.rpc(call, **({"code": code} if code else {}))
+    alarms = [m for m in family.wait(0.5) if m.template in ("alert_sos", "duress")]
+    assert alarms
+    assert all(m.place is not None for m in alarms)
+
+
 def says_home(family, way, alert, code=None):
     ana = family.ana
     if way == "sms":

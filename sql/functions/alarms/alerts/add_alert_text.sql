@@ -30,6 +30,8 @@ begin
         perform core.append_alert_event(p_alert.alert_id, v_event, null, v_content || jsonb_build_object(
             'is_news', true, 'by', case when p_contact_id is null then 'walker' else 'contact' end
         ));
+        update core.alerts as a set notice_at = clock_timestamp()
+        where a.alert_id = p_alert.alert_id and a.ended_at is not null;
         perform core.schedule_review(p_alert.alert_id, clock_timestamp());
     else
         perform core.append_alert_event(p_alert.alert_id, v_event, null, v_content);

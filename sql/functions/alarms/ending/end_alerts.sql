@@ -8,7 +8,7 @@ as $$
 declare
     v_code constant text := core.try_code(p_user_id, p_code);
     v_alert core.alerts;
-    v_confirms boolean;
+    v_closed_ids uuid[];
     v_entries core.inbox_entries [] := '{}';
     -- A retry may arrive after the walker has called for help again, and must not end that new alert.
     v_is_retry constant boolean := exists (
@@ -41,17 +41,17 @@ begin
         end if;
     end loop;
     -- Both codes confirm a contact's all-clear, because an onlooker could notice whether her silence ends.
-    perform core.make_end_final(a.alert_id)
+    select array_agg(a.alert_id) into v_closed_ids
     from core.shown_unsettled_alerts as a
     where a.user_id = p_user_id and a.ended_at is not null and a.alert_id = coalesce(p_alert_id, a.alert_id)
         and core.news_since(a.alert_id, p_said_at, a.alert_id = p_alert_id, p_ended_walks) = '{}';
-    v_confirms := found;
     -- The duress code warns the contacts even if nothing was open, unless this is a drill or a retry. This step
     -- adds 2 to 3 ms to a call that takes 28 ms with the cancel code.
-    if v_code = 'duress' and (p_code <> '' or v_confirms)
+    if v_code = 'duress' and (p_code <> '' or v_closed_ids is not null)
         and not exists (select from core.alerts as a where a.alert_id = p_alert_id and (a.is_duress or a.is_drill)) then
         perform core.raise_hidden_alert(p_user_id, null);
     end if;
+    perform core.make_end_final(c.alert_id) from unnest(v_closed_ids) as c (alert_id);
     perform core.enqueue_task('alarm', 'escalate', '[]');
     perform core.add_inbox_entries(v_entries);
     return cardinality(v_entries);

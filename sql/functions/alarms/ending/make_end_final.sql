@@ -6,9 +6,7 @@ begin
     update core.alerts as a set ended_by_role = 'walker' where a.alert_id = p_alert_id;
     -- Her all-clear wakes the contacts only if words since the end have given them reason to doubt the first one.
     update core.alerts as a set news = a.news + 1, notice_at = clock_timestamp(), ended_by = null
-    where a.alert_id = p_alert_id and exists (
-        select from core.alert_events as e where e.alert_id = a.alert_id and e.content ? 'is_news' and e.at > a.ended_at
-    );
+    where a.alert_id = p_alert_id and a.notice_at > a.ended_at;
     perform core.schedule_review(p_alert_id, clock_timestamp()) where found;
     perform core.append_alert_event(p_alert_id, 'resolved', null, '{"by": "walker"}');
 end

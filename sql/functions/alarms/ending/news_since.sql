@@ -19,6 +19,8 @@ begin
                 when e.event in ('raised', 'joined')
                     then (p_is_named and (e.content ->> 'pressed_at')::timestamptz <= p_said_at) is not true
                 when e.event = 'replied' then e.content ->> 'by' = 'walker'
+                    -- The all-clear may be this very text, if it was found late.
+                    and (e.content ->> 'pressed_at')::timestamptz is distinct from p_said_at
                 else e.event in ('duress', 'called_while_hidden', 'reopened')
             end
     );

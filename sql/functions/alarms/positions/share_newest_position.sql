@@ -3,14 +3,20 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    if (select count(*) from (select from core.alerts as a where a.user_id = p_user_id and a.ended_at is null limit 2) as o) < 2 then
+    if (
+        select count(*) < 2 from (
+            select from core.alerts as a
+            where a.user_id = p_user_id and (a.ended_at is null or core.is_closure_provisional(a))
+            limit 2
+        ) as o
+    ) then
         return;
     end if;
     -- If SOS calls do not join (core.site.sos_joins_within), a walker can have any number of open alerts.
     perform from (
         with newest as (
             select a as alert from core.alerts as a
-            where a.user_id = p_user_id and a.ended_at is null and not a.is_drill
+            where a.user_id = p_user_id and (a.ended_at is null or core.is_closure_provisional(a)) and not a.is_drill
             order by a.raised_at desc
             limit 4
         ),
@@ -22,11 +28,12 @@ begin
         )
         select core.offer_alert_position(a.alert, n.recorded_at, n.geom, n.accuracy_m, n.battery_pct, '-infinity')
         from newest as a, best as n
-        where n.recorded_at > coalesce((a.alert).position_at, (a.alert).raised_at - interval '10 minutes')
+        where (a.alert).ended_at is null
+            and n.recorded_at > coalesce((a.alert).position_at, (a.alert).raised_at - interval '10 minutes')
     ) as offered;
 end
 $$;
 
 comment on function core.share_newest_position(uuid) is
-'Gives a walker''s four newest open alerts the newest position that any of them has. The copy has no received_at, and core.shown_alert_positions leaves it out, because it may come from a hidden alert.';
+'Gives a walker''s four newest open alerts the newest position that any of them has, or one that a contact has just closed. The copy has no received_at, and core.shown_alert_positions leaves it out, because it may come from a hidden alert.';
 grant execute on function core.share_newest_position(uuid) to saferoute_api, saferoute_tasks;

@@ -15,12 +15,12 @@ begin
     if p_event = 'sos' then
         perform ops.reopen_alert(a.alert_id, '{"by": "walker"}')
         from (
-            select u.alert_id, u.ended_at from core.shown_unsettled_alerts as u
-            where u.user_id = v_link.user_id and not u.is_drill
-            order by u.ended_at desc nulls first
+            select c.alert_id from core.alerts as c
+            where c.user_id = v_link.user_id and c.ended_by_role = 'contact' and ops.may_reopen(c, null)
+            order by c.ended_at desc
             limit 1
         ) as a
-        where a.ended_at is not null;
+        where not core.shows_open_alert(v_link.user_id, null);
         v_result := case core.raise_alert(
             null, v_link.user_id, v_link.journey_id, 'sos', null, null, p_text, null, false, p_at
         ) ->> 'told' when '0' then 'sos_alone' else 'sos_raised' end;

@@ -26,10 +26,12 @@ begin
         select a.* from core.alerts as a
         where a.user_id = p_own.user_id and not a.is_drill and (a.ended_at is null or ops.may_reopen(a, null))
     loop
-        -- Her thanks for a contact's all-clear must wake nobody.
-        if core.add_alert_text(v_alert, null, p_text, v_is_news and (
-            v_alert.ended_at is null or not core.says_only(p_text, 'walker', '{filler}')
-        ), p_at) then
+        if core.add_alert_text(v_alert, null, p_text, case
+            when v_alert.ended_at is null then v_is_news
+            -- Contacts who have had reason to doubt the all-clear also hear that she is fine.
+            when core.is_good_news(p_meaning) then v_alert.notice_at > v_alert.ended_at
+            else v_is_news and not core.says_only(p_text, 'walker', '{filler}')
+        end, p_at) then
             v_shown_in := v_shown_in || v_alert.alert_id;
         end if;
     end loop;

@@ -2,9 +2,9 @@ create or replace function core.says_only(p_text text, p_sender text, p_meanings
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select array(select c.meaning from core.reply_clauses(p_text, p_sender, null) as c) <@ p_meanings
+select (array_agg(c.meaning) <@ p_meanings) is true from core.reply_clauses(p_text, p_sender, null) as c
 $$;
 
 comment on function core.says_only(text, text, text[]) is
-'Returns whether each clause of a reply is a listed sentence with one of these meanings.';
+'Returns whether a reply has words, and each of its clauses is a listed sentence with one of these meanings.';
 grant execute on function core.says_only(text, text, text[]) to saferoute_tasks;

@@ -82,7 +82,7 @@ comment on column core.alerts.time_zone is 'The phone''s time zone, from the cal
 comment on column core.alerts.notice is
 'The newest news that is not bad: acknowledged, reminder, call_cancelled, or the state in which the alert ended. It is '
 'null if there has been none since the escalation last began.';
-comment on column core.alerts.notice_at is 'When notice was set.';
+comment on column core.alerts.notice_at is 'When notice was set, or when somebody last wrote news after the end.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 -- Monitoring finds open and recent alerts by this expression. An index on the plain column would attract the queries
 -- about one walker, because it seems to hold no open alert after a quiet hour.
