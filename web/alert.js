@@ -34,10 +34,14 @@ function isDuress(alert) {
   return (alert.duress && !alert.ended_at) || alert.other_alarm === "duress";
 }
 
-// Returns whether the walker has written since a contact closed the alert. We do not know whether her words are good news.
-function hasWrittenSince(alert) {
-  var newest = (alert.messages || []).slice(-1)[0];
+// Returns whether one of these messages came after a contact closed the alert. We do not know whether it is good news.
+function cameAfterEnd(alert, messages) {
+  var newest = (messages || []).slice(-1)[0];
   return alert.ended_by === "contact" && Boolean(newest) && moment(newest.at) > moment(alert.ended_at);
+}
+
+function hasWrittenSince(alert) {
+  return cameAfterEnd(alert, alert.messages) || cameAfterEnd(alert, alert.contact_messages);
 }
 
 // Returns whether the alert has ended although we do not know that the walker is safe.
@@ -54,7 +58,7 @@ function stateText(alert) {
     return words.other_alarm_open;
   }
   if (hasWrittenSince(alert)) {
-    return words.wrote_since;
+    return cameAfterEnd(alert, alert.messages) ? words.wrote_since : words.contact_wrote_since;
   }
   return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
 }

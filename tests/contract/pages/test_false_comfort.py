@@ -61,6 +61,17 @@ async def test_her_words_after_a_contacts_all_clear_put_it_in_doubt(
     await phone.check(f"wrote-after-the-end-{silent}")
 
 
+async def test_a_contacts_words_put_the_all_clear_in_doubt_too(town: Town, phone: Phone) -> None:
+    await open_ended_alert(town, phone, "contact")
+    town.database.execute(
+        "select core.add_alert_text(a, gen_random_uuid(), 'Only her voicemail', true, null)"
+        " from core.alerts as a where a.user_id = %s",
+        [phone.walker.person],
+    )
+    await wake(phone.page)
+    await expect(phone.page.locator(".banner.caution")).to_contain_text("A contact has written")
+
+
 async def test_the_page_of_an_ended_walk_notices_an_sos(town: Town, page: Page) -> None:
     walk = town.walk()
     link = town.share(walk)["link"]

@@ -101,7 +101,7 @@ async def test_it_can_be_cancelled_during_the_countdown(town: Town, phone: Phone
     await phone.tap(SILENT)
     await expect(phone.page.locator("#help")).to_have_attribute("data-state", "countdown")
     await phone.check("silent-countdown")
-    await phone.tap("Sending. Tap to cancel.")
+    await phone.tap("Sending. Open to cancel.")
     await phone.tap("Cancel SOS")
     await expect(phone.page.locator("#help")).to_contain_text("Alert cancelled")
     assert alerts(town, phone) == ["cancelled"]
