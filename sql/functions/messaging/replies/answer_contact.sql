@@ -13,7 +13,9 @@ declare
     v_is_shown boolean;
 begin
     -- A key without a meaning has no event, and after a null, AND would still make the call.
-    if p_event is not distinct from 'not_safe' and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means) then
+    if p_event is not distinct from 'not_safe'
+        and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means)
+    then
         v_result := 'resumed';
     end if;
     if p_text is not null then
