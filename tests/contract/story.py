@@ -285,6 +285,7 @@ class Story:
         robin.call("alert_status", **first)
         for one in (sam, robin):
             one.call("resolve_alert", **first, news=news)
+            robin.call("alert_status", **first)
         self.anybody.call("resolve_by_link", token=token)
         robin.call("end_all_alerts")
         self.database.execute("select core.escalate(100)")

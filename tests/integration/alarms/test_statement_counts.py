@@ -16,7 +16,7 @@ import pytest
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
 
 SOS = {"call": 97, "messages": 125}
-WALKS = {"calls": 789, "uploads": 730, "sweeps": 702}
+WALKS = {"calls": 789, "uploads": 820, "sweeps": 702}
 """The statements of eight walks of 15 minutes, which share their batches and sweeps."""
 
 LON, LAT, STEP = -77.03, 38.9, 0.00006

@@ -24,9 +24,9 @@ class Primary:
         self.does_time_pass = False
 
     async def write(
-        self, _text: str, arguments: Sequence[Any], _timeout: float, *, is_repeatable: bool
+        self, _text: str, arguments: Sequence[Any], _timeout: float, **kind: bool
     ) -> Any:
-        assert is_repeatable
+        assert kind == {"is_repeatable": True, "is_upload": True}
         users, bodies = arguments
         assert bodies[0] + bodies[-1] == "[]"
         assert len(users) == bodies.count("c")
