@@ -1,6 +1,5 @@
 """E-mails to the operator about concerns. `core.note_concerns` decides what is news."""
 
-import json
 import logging
 import socket
 import subprocess
@@ -15,9 +14,11 @@ from worker.app import app
 from worker.channels import Message
 from worker.channels.clients import channels
 from worker.outside.errors import RefusedError, TryAgainError
-from worker.runtime import command, database
+from worker.runtime import database
+from worker.runtime.check import Check
 
 _LOG = logging.getLogger("saferoute.worker")
+_CHECK = Check()
 _CHECK_S = 120
 _HEADINGS = {"began": "New", "continues": "Still open", "ended": "Ended"}
 
@@ -46,7 +47,7 @@ def mail_concerns() -> None:
 def _check() -> Any:
     """Return the findings of `saferoute check`. A check that cannot run is itself a problem."""
     try:
-        return json.loads(command.saferoute("check", "--json", timeout_s=_CHECK_S).stdout)
+        return _CHECK.run(_CHECK_S)
     except (subprocess.TimeoutExpired, OSError, ValueError):
         text = "`saferoute check` gave the worker no result. Run it on that machine to see why."
         return [{"subject": "check", "level": "problem", "text": text}]

@@ -1,6 +1,5 @@
 """The results of `saferoute check` as metrics, so that its thresholds exist in one place only."""
 
-import json
 import logging
 import subprocess
 import threading
@@ -11,7 +10,7 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.metrics_core import Metric
 from prometheus_client.registry import Collector
 
-from worker.runtime.command import saferoute
+from worker.runtime.check import Check
 
 _LOG = logging.getLogger("saferoute.worker")
 _INTERVAL_S = 120
@@ -30,6 +29,7 @@ class Checklist(Collector):
         self._interval_s = interval_s
         self._begun_at = self._succeeded_at = time.monotonic()
         self._states: dict[str, int] = {}
+        self._check = Check()
         self._running = threading.Lock()
 
     def collect(self) -> Iterator[Metric]:
@@ -55,7 +55,7 @@ class Checklist(Collector):
     def _renew(self) -> None:
         try:
             states: dict[str, int] = {}
-            for finding in json.loads(saferoute("check", "--json", timeout_s=_TIMEOUT_S).stdout):
+            for finding in self._check.run(_TIMEOUT_S):
                 subject = finding["subject"]
                 states[subject] = max(states.get(subject, 0), _LEVELS[finding["level"]])
             self._states, self._succeeded_at = states, time.monotonic()

@@ -6,8 +6,6 @@ from datetime import UTC, datetime, timedelta
 from common.settings import Settings
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect
 from ops.deployment.install.findings import Level
-from ops.loading.demo import city as demo_city
-from ops.loading.streets.outdated import outdated_maps
 
 _CRIMES_AGING = timedelta(days=120)
 """Warn if a city's newest crime data are older than this. The limit is four months, because police
@@ -25,6 +23,9 @@ from core.cities order by name
 
 def crime_data(_: Settings) -> Verdicts:
     """Check that there is a real city, and that its crimes are recent."""
+    # The importers load NumPy and osmium, which a run that skips these checks does not need.
+    from ops.loading.demo import city as demo_city
+
     with connect() as connection:
         cities = connection.execute(_CITIES).fetchall()
     if not cities:
@@ -54,6 +55,8 @@ def crime_data(_: Settings) -> Verdicts:
 
 def maps(_: Settings) -> Verdicts:
     """Name the maps that need a new import to get this release's ratings and places."""
+    from ops.loading.streets.outdated import outdated_maps
+
     with connect() as connection:
         names = outdated_maps(connection)
     for name in names:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
+from typing import Annotated
 
 import typer
 from rich.console import Console
@@ -25,7 +26,10 @@ For details:
   saferoute backup health      backups and the WAL archive"""
 
 
-def check(as_json: console.AsJson = False) -> None:
+def check(
+    as_json: console.AsJson = False,
+    skip: Annotated[list[str] | None, typer.Option(hidden=True)] = None,  # for the workers
+) -> None:
     """Check that people can rely on this installation, and exit with 1 if there is a problem.
 
     It logs in to each provider, and checks the public address, programs, workers, failed messages,
@@ -36,7 +40,7 @@ def check(as_json: console.AsJson = False) -> None:
     For details, use `status`, `stack status`, `ha status`, `replicas status`, `partitions health`
     and `backup health`.
     """
-    found = findings()
+    found = findings(skip or ())
     if as_json:
         console.show([asdict(finding) for finding in found], as_json)
     else:

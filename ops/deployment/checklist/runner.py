@@ -2,7 +2,7 @@
 
 import threading
 import time
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from functools import partial
 
 from common.settings import Settings, settings
@@ -26,8 +26,8 @@ _DEADLINE_S = 30
 """A check that takes longer is a problem. Without a deadline, a dead mount would hang them all."""
 
 
-def findings() -> list[Finding]:
-    """Run every check. A check that fails to run counts as a problem, and the rest continue."""
+def findings(skipped: Collection[str] = ()) -> list[Finding]:
+    """Run all checks but the skipped. One that fails to run is a problem, and the rest continue."""
     every: dict[str, Check] = {
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
         **_of_subjects({"server files": configuration.server_settings}),
@@ -58,7 +58,7 @@ def findings() -> list[Finding]:
         **_of_subjects({"failover": operation.failover}),
         **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
     }
-    return run(every, settings())
+    return run({name: each for name, each in every.items() if name not in skipped}, settings())
 
 
 def run(

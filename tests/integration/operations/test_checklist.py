@@ -17,6 +17,7 @@ from tests.fixtures.stand_ins import StandIns
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 from tests.support.source_files import source_files
+from worker.runtime.check import Check
 
 MESSAGE = """
 insert into core.outbound_messages (
@@ -117,6 +118,27 @@ def test_the_rates_of_senders_are_asked_for(own_db: psycopg.Connection) -> None:
         ("warning", "the rate of twilio (voice) is unknown"),
         ("warning", "ops.senders has limits for twillio (voice)"),
     ]
+
+
+def test_monitoring_repeats_a_slow_check_only_if_it_is_old_or_found_a_problem(
+    own_db: psycopg.Connection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
+    for name, value in (environment | {"SAFEROUTE_ENV_FILE": "/dev/null"}).items():
+        monkeypatch.setenv(name, value)
+    own_db.autocommit = True
+    check = Check()
+
+    def levels() -> list[str]:
+        return [each["level"] for each in check.run(90) if each["subject"] == "schema"]
+
+    assert levels() == ["ok"]
+    own_db.execute("alter index core.alert_links_old rename to renamed")
+    assert levels() == ["ok"]
+    monkeypatch.setattr(check, "_kept_until", 0)
+    assert levels() == ["problem"]
+    own_db.execute("alter index core.renamed rename to alert_links_old")
+    assert levels() == ["ok"]
 
 
 def test_a_sequence_near_its_end_is_reported_until_it_is_widened_as_the_manual_says(own_db) -> None:
