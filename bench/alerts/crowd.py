@@ -136,7 +136,7 @@ def main() -> None:
         ),
     ]
     if not is_try:
-        default, what = _round(states_limits=False), "a crowd, by default"
+        default, what = _round(states_limits=False), "a crowd, without a rate"
         results += [
             Result(f"{what}: {told}", default.all_told_s, "s"),
             Result(f"{what}: {new}", default.new_sos_s, "s"),

@@ -18,7 +18,7 @@ from common.system.paths import REPOSITORY
 from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
 from ops.plan import usage
-from tests.fixtures.stand_ins import StandIns
+from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.support.certificates import write_certificate
 from tests.support.ports import free_port
 
@@ -119,6 +119,8 @@ class OneServer:
         ) as provider:
             try:
                 self.saferoute("stack", "up", "--certificate", folder, **trust)
+                with self.connect() as db:
+                    db.execute(WITHOUT_RATES)
                 yield provider
             finally:
                 self.saferoute("stack", "down")

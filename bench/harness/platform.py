@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from bench.harness.processes import PYTHON, Process, temporary_folder
 from bench.harness.servers import Pair
-from tests.fixtures.stand_ins import StandIns
+from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.ha.stack import Stack, stack_on
 from tests.support.redis_cluster import TestCluster
 
@@ -16,6 +16,7 @@ def all_processes(servers: Pair, redis: TestCluster, settings: dict[str, str]) -
     primary = servers.primary
     with primary.connect() as db:
         db.execute("delete from core.rate_limits")
+        db.execute(WITHOUT_RATES)
         db.execute("vacuum analyze")
     ports = [primary.port, servers.standby.port]
     with (

@@ -12,7 +12,7 @@ import httpx
 import psycopg
 import pytest
 
-from tests.fixtures.stand_ins import StandIns
+from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.ha.outcome import inboxes, outcome, wait_until_sent
 from tests.ha.people import Caller, People, settle
 from tests.ha.stack import Stack, stack_on
@@ -35,6 +35,7 @@ ARRIVES_S = 60
 def database(primary: Primary, standby: Primary, template) -> Iterator[psycopg.Connection]:
     with database_to_serve(primary, template, "chaos") as connection:
         primary.let_in("worker")
+        connection.execute(WITHOUT_RATES)
         yield connection
 
 

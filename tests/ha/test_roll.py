@@ -15,7 +15,7 @@ import pytest
 from ops.servers.roll import Member, roll
 from ops.shared.errors import OperatorError
 from saferoute_client import LiveClient, Position, Snapshot
-from tests.fixtures.stand_ins import StandIns
+from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.ha import workload
 from tests.ha.checker import report, violations
 from tests.ha.history import History
@@ -148,6 +148,7 @@ class Walk:
 def database(primary: Primary, standby: Primary, template) -> Iterator[psycopg.Connection]:
     with database_to_serve(primary, template, "roll") as connection:
         primary.let_in("worker")
+        connection.execute(WITHOUT_RATES)
         workload.prepare(connection)
         yield connection
 

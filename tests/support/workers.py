@@ -12,7 +12,7 @@ import psycopg
 import pytest
 
 from tests.fixtures.recorder import Recorder
-from tests.fixtures.stand_ins import StandIns
+from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.support.forked import Forked, main_of
 from tests.support.postgres import RUN_FOLDER, Primary
 from tests.support.waiting import PATIENCE_S, ask_until
@@ -61,6 +61,7 @@ def workers(db: psycopg.Connection, primary: Primary, tmp_path: Path) -> Iterato
     primary.let_in("worker")
     db.autocommit = True
     db.execute(PROBE)
+    db.execute(WITHOUT_RATES)
     environment = {
         "PATH": os.environ["PATH"],
         RUN_FOLDER: os.environ[RUN_FOLDER],

@@ -181,7 +181,8 @@ def sender_limits(values: Settings) -> Verdicts:
         if (channel, provider) not in known:
             yield "warning", f"ops.senders has limits for {name}, which is not set up: see {manual}"
         elif rate := rates.get((channel, provider)):
-            yield "ok", f"{name} sends {rate:g} a second, and the most urgent message leaves first"
+            text = f"{name} sends {rate:g} a second, and the most urgent message leaves first"
+            yield "ok", f"{text}. If it is faster, raise per_second in ops.senders: see {manual}"
         elif channel in ("sms", "voice") and provider != "outbox":
             harm = "so a new SOS can wait in its queue behind repeats"
             remedy = f"State its rate and other limits in ops.senders: see {manual}"

@@ -59,6 +59,7 @@ select
         when p_alert.is_drill then 'drill'
         when m.kind in ('acknowledged', 'reminder') then 'helper'
         when d.owed = 'notice' then 'end'
+        when d.known_news < case when p_alert.is_duress then p_alert.news else p_alert.call_news end then 'call'
         when d.known_news = 0 then 'alarm'
         when d.known_news < p_alert.news or w.tells_words then 'news'
         when d.told_tier > p_alert.tier_offset then 'repeat'

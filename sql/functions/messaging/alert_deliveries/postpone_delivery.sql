@@ -22,7 +22,9 @@ begin
         end if;
         v_sender := core.sender_for(p_delivery.delivery_id, p_delivery.channel, p_delivery.address);
         v_until := core.next_trial_at(v_sender.provider);
-        if v_until is null then
+        if v_until is null and core.is_lone_call(v_sender, p_delivery) then
+            return false;
+        elsif v_until is null then
             return not core.take_turn(v_sender, p_delivery.delivery_id);
         end if;
         v_error := v_sender.provider || ' is down';

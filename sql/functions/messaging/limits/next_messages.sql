@@ -11,8 +11,7 @@ declare
     -- This is more than core.assign_slots can give out at once.
     v_most constant integer := 20 + least(ceil(3 * p_sender.per_second), p_sender.calls_at_once, 1000);
 begin
-    -- The order is: the first word about a walker; warnings; the first word to her other contacts, further bad news and
-    -- a renewed escalation; the end of an alert; repeats, reminders and the news of a helper; everything else.
+    -- The comment on core.backlog.urgency gives the order.
     return query
     with heads as (
         select b.*
@@ -58,7 +57,7 @@ begin
     order by
         case
             when w.is_code and p_sender.next_code_at <= clock_timestamp()
-                and row_number() over (partition by w.is_code order by w.due_at) = 1 then 0
+                and row_number() over (partition by w.is_code order by w.due_at) = 1 then -1
             -- Only one of a walker's messages can be the first word about her.
             when w.urgency = 1 and w.place > 1 then 3
             else w.urgency

@@ -21,12 +21,12 @@ begin
         where s.message_id = p_message_id;
     else
         delete from core.send_slots as s where s.message_id = p_message_id;
-        update core.senders as s set
-            free_at = greatest(s.free_at, clock_timestamp())
-                + make_interval(secs => (p_parts - coalesce(v_planned, 0)) / s.per_second)
-        where s.channel = p_channel and s.provider = p_provider and s.per_second is not null
-            and p_parts is distinct from v_planned;
     end if;
+    update core.senders as s set
+        free_at = greatest(s.free_at, clock_timestamp())
+            + make_interval(secs => (p_parts - coalesce(v_planned, 0)) / s.per_second)
+    where s.channel = p_channel and s.provider = p_provider and s.per_second is not null
+        and p_parts is distinct from v_planned;
     insert into core.sender_usage as u (channel, provider, hour_at, parts)
     values (p_channel, p_provider, date_trunc('hour', clock_timestamp(), 'UTC'), p_parts)
     on conflict (channel, provider, hour_at) do update set parts = u.parts + excluded.parts;

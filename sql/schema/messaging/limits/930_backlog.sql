@@ -4,7 +4,8 @@ select
     r.urgency
 from (
     values
-    ('alarm', 3), -- The address has had nothing about this alert.
+    ('call', 3), -- The address has not been told of her newest call for help, or of her duress code.
+    ('alarm', 3), -- It has had nothing about this alert, which a watch has raised.
     ('news', 3), -- It lacks some bad news.
     ('restart', 3), -- The escalation has begun again, because nobody is helping any more.
     ('end', 4),
@@ -30,6 +31,7 @@ select
     -- The text is made later. core.settle_slot corrects this estimate.
     case d.channel when 'sms' then 2 else 1 end as parts,
     case
+        when d.reason = 'call' and not (e.was_tried or a.state = 'acknowledged') then 0
         when d.reason = 'alarm' and not (e.is_known or e.was_tried or a.state = 'acknowledged') then 1
         else w.urgency
     end as urgency
@@ -43,7 +45,10 @@ cross join
             count(*) filter (where o.attempts > 0 or s.message_id is not null) as turns,
             bool_or(o.sent_at is not null or s.message_id is not null) as is_known,
             -- An address that keeps failing must not keep the first place for ever.
-            bool_or(o.contact_id = d.contact_id and (o.claim_id is not null or o.provider is not null)) as was_tried
+            bool_or(
+                o.contact_id = d.contact_id and (o.claim_id is not null or o.provider is not null)
+                and (d.reason <> 'call' or o.news = a.news)
+            ) as was_tried
         from core.alert_deliveries as o
         left join core.send_slots as s on o.delivery_id = s.message_id
         where o.alert_id = d.alert_id and o.channel = d.channel
@@ -76,8 +81,9 @@ where
     and not core.is_outdated_notice(m);
 comment on view core.backlog is 'Every message that is due and unclaimed, with its urgency.';
 comment on column core.backlog.urgency is
-'1: the first word about a walker of whom nobody knows yet. 2: a warning to a walker. 3: other first words, bad '
-'news and restarts. 4: the end of an alert. 5: a repeat, or news about a helper. 6: everything else.';
+'0: a call for help. 1: the first word about a walker of whom nobody knows yet. 2: a warning to a walker. 3: other '
+'first words, bad news and restarts. 4: the end of an alert. 5: a repeat, or news about a helper. '
+'6: everything else.';
 comment on column core.backlog.turns is 'How many messages its alert has had on this channel.';
 grant select on core.backlog to saferoute_tasks;
 

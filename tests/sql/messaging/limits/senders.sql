@@ -67,7 +67,7 @@ select
 select is(
     array(select pg_temp.next() from generate_series(1, 11)),
     array[
-        '91 sign_up', '31 alert_sos', '41 alert_sos', '93 pre_warning', '32 alert_sos', '42 alert_sos',
+        '91 sign_up', '31 alert_sos', '41 alert_sos', '32 alert_sos', '42 alert_sos', '93 pre_warning',
         '21 cancelled', '22 cancelled', '12 acknowledged', '92 sign_up', '90 test'
     ],
     'one code goes ahead, and then each message leaves in the order of urgency'
