@@ -2,13 +2,16 @@
 
 import time
 from concurrent.futures import ThreadPoolExecutor
+from http.client import HTTPConnection
+from uuid import uuid4
 
 import psycopg
+import pytest
 
 from ops.servers import alarm_calls
-from tests.contract.gateway.conftest import BURST, CALLS_AT_ONCE, ME, client, refilled_since
+from tests.contract.gateway.conftest import BURST, CALLS_AT_ONCE, ME, Apis, client, refilled_since
 from tests.support.held import holding
-from tests.support.nginx import Front
+from tests.support.nginx import Front, running_gateway
 from tests.support.postgres import Primary
 from tests.support.serving import bearer
 from tests.support.waiting import eventually
@@ -34,6 +37,33 @@ def test_a_rate_limited_client_can_still_call_for_help(strict_front: Front) -> N
                 pass
             answers = [greedy.post(f"/rpc/{name}", json={}).status_code for _ in range(BURST + 5)]
             assert 429 not in answers, name
+
+
+@pytest.mark.parametrize("has_key", [False, True])
+def test_others_at_her_address_cannot_block_her_arrival(strict_front: Front, has_key: bool) -> None:
+    key = {"Idempotency-Key": str(uuid4())} if has_key else {}
+    with client(strict_front, f"127.0.7.{1 + has_key}") as shared:
+        for path in ("/rpc/check_in", "/rest/v1/rpc/end_journey", "/auth/refresh"):
+            floods = [("/rpc/echo", {})]
+            floods += [(path, {}), (path, bearer(sub=str(uuid4())))] * ("rpc" in path)
+            for flooded, headers in floods:
+                while shared.post(flooded, json={}, headers=headers | key).status_code != 429:
+                    pass
+            answer = shared.post(path, json={}, headers=bearer(sub=str(uuid4())) | key)
+            assert answer.status_code in (400, 404), path  # The API misses the arguments.
+
+
+def test_a_flood_of_arrivals_waits_and_is_then_refused(started: Apis) -> None:
+    with running_gateway(api=started.ports, calls_per_s=1, burst=2) as front:
+        connections = [HTTPConnection("127.0.0.1", front.gateway.port) for _ in range(20)]
+        for each in connections:
+            each.request("POST", "/rpc/end_journey", "{}", bearer(sub=str(uuid4())))
+        # Three pass at once, and ten wait for a second each.
+        eventually(lambda: len(front.log) >= 11)
+        statuses = [line["status"] for line in front.log]
+        for each in connections:
+            each.close()
+    assert 1 <= statuses.count(429) <= 7
 
 
 def test_nginx_exempts_exactly_the_endpoints_of_class_sos(db: psycopg.Connection) -> None:
