@@ -14,7 +14,7 @@ import psycopg
 from bench.harness.figures import median_round
 from bench.harness.processes import temporary_folder
 from bench.harness.servers import access_token, api, bench_redis, pair
-from bench.report import Result, write_result
+from bench.report import Result, update_result
 from tests.support.node import built_client
 from tests.support.ports import free_port
 
@@ -118,7 +118,7 @@ def main() -> None:
         api(servers, redis) as port,
     ):
         results = asyncio.run(measure_both(Phones(db, port)))
-    write_result(HERE, "A long offline queue", results)
+    update_result(HERE, "A long offline queue", results)
 
 
 if __name__ == "__main__":

@@ -11,6 +11,9 @@ import type { Answer, Arguments, Given, Name } from "./types.js";
 import type { Values } from "./values.js";
 
 const RETRY_MS = 3000;
+/** After failures, up to this many retries in a row are skipped. With more, a waiting arrival could cause an alarm. */
+const MOST_SKIPS = 4;
+const URGENT_CALLS = [...EMERGENCY_CALLS, ...ALL_CLEARS, "acknowledge_alert"];
 /** The queue waits this long for the app's listeners, which may in turn be waiting for the queue. */
 const LISTENER_MS = 1000;
 /** A lock that another client keeps for longer is ignored. Both may then send a call, which its key makes harmless. */
@@ -58,6 +61,10 @@ export class Outbox {
   /** Sends what an earlier run has left, unless the app flushes first. */
   readonly #start = setTimeout(() => this.wake());
   #isOffline = false;
+  #havePositionsFailed = false;
+  /** The failed attempts since the last answer. */
+  #failures = 0;
+  #skips = 0;
 
   /** @internal */
   constructor(parts: Parts) {
@@ -85,7 +92,11 @@ export class Outbox {
   }
 
   /** Try to send everything now. Resolves to whether nothing is left. */
-  async flush(): Promise<boolean> {
+  flush(): Promise<boolean> {
+    return this.#flush(false);
+  }
+
+  async #flush(isSkipped: boolean): Promise<boolean> {
     const { auth, values } = this.#parts;
     clearTimeout(this.#start);
     this.#retryLater(this.queue.size > 0);
@@ -93,7 +104,8 @@ export class Outbox {
     const storing = Promise.all([this.queue.catchUp(), values.catchUp()]);
     // The token function may by now give the token of somebody else whose calls are waiting.
     if (this.queue.size > (await this.#own()).length) await within(RETRY_MS, auth.token()).catch(() => null);
-    const isDone = await this.#sendAll();
+    const isDue = !isSkipped || (await this.#own()).some(({ name }) => URGENT_CALLS.includes(name));
+    const isDone = isDue && (await this.#sendAll());
     await storing;
     return isDone;
   }
@@ -131,8 +143,8 @@ export class Outbox {
       return;
     }
     await this.queue.add(call);
-    // Without a network the queue grows long, and a round for each position would cost ever more.
-    if (this.#isOffline && isPositions(call)) this.#retryLater(true);
+    // While sending fails, a round for each position would cost ever more, and would defeat the backoff.
+    if ((this.#isOffline || this.#havePositionsFailed) && isPositions(call)) this.#retryLater(true);
     else this.#sendSoon();
   }
 
@@ -189,10 +201,11 @@ export class Outbox {
   /** Flush again soon. An idle client only looks for other clients' calls, and does not keep Node.js running for that. */
   #retryLater(hasWork: boolean): void {
     if (this.isClosed || !(hasWork || this.#timer || this.#parts.isShared)) return;
-    this.#timer ??= setTimeout(() => {
+    const retry = () => {
       this.#timer = undefined;
-      this.wake();
-    }, RETRY_MS);
+      this.#flush(this.#skips-- > 0).catch(() => null);
+    };
+    this.#timer ??= setTimeout(retry, RETRY_MS * (1 - Math.random() / 3));
     this.#timer[hasWork ? "ref" : "unref"]?.();
   }
 
@@ -258,6 +271,9 @@ export class Outbox {
       );
     const { error, isFinal } = outcome;
     this.#isOffline = !isFinal && !(error instanceof SafeRouteError && error.status);
+    if (isPositions(call)) this.#havePositionsFailed = !isFinal;
+    this.#failures = isFinal ? 0 : this.#failures + 1;
+    this.#skips = Math.floor(Math.random() * Math.min(this.#failures / 2, MOST_SKIPS + 1));
     const tookMs = Date.now() - began;
     const subject = isFinal ? this.#parts.subjectOf(call) : undefined;
     const heard = Promise.all(this.#listeners.map((listener) => notify(() => listener({ ...outcome, call: { ...call } }))));

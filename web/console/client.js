@@ -1205,6 +1205,8 @@ var Queue = class {
 
 // clients/typescript/outbox.ts
 var RETRY_MS = 3e3;
+var MOST_SKIPS = 4;
+var URGENT_CALLS = [...EMERGENCY_CALLS, ...ALL_CLEARS, "acknowledge_alert"];
 var LISTENER_MS = 1e3;
 var LOCK_MS2 = 5e3;
 function isRefusal(call, error) {
@@ -1226,6 +1228,10 @@ var Outbox = class {
   /** Sends what an earlier run has left, unless the app flushes first. */
   #start = setTimeout(() => this.wake());
   #isOffline = false;
+  #havePositionsFailed = false;
+  /** The failed attempts since the last answer. */
+  #failures = 0;
+  #skips = 0;
   /** @internal */
   constructor(parts) {
     this.#parts = parts;
@@ -1248,14 +1254,18 @@ var Outbox = class {
     await this.enqueue({ ...context, name, given: timed, person: await this.#parts.auth.requireOwner() });
   }
   /** Try to send everything now. Resolves to whether nothing is left. */
-  async flush() {
+  flush() {
+    return this.#flush(false);
+  }
+  async #flush(isSkipped) {
     const { auth, values } = this.#parts;
     clearTimeout(this.#start);
     this.#retryLater(this.queue.size > 0);
     await this.queue.load();
     const storing = Promise.all([this.queue.catchUp(), values.catchUp()]);
     if (this.queue.size > (await this.#own()).length) await within(RETRY_MS, auth.token()).catch(() => null);
-    const isDone = await this.#sendAll();
+    const isDue = !isSkipped || (await this.#own()).some(({ name }) => URGENT_CALLS.includes(name));
+    const isDone = isDue && await this.#sendAll();
     await storing;
     return isDone;
   }
@@ -1285,7 +1295,7 @@ var Outbox = class {
       return;
     }
     await this.queue.add(call);
-    if (this.#isOffline && isPositions(call)) this.#retryLater(true);
+    if ((this.#isOffline || this.#havePositionsFailed) && isPositions(call)) this.#retryLater(true);
     else this.#sendSoon();
   }
   /** @internal Flush in the background. */
@@ -1333,10 +1343,11 @@ var Outbox = class {
   /** Flush again soon. An idle client only looks for other clients' calls, and does not keep Node.js running for that. */
   #retryLater(hasWork) {
     if (this.isClosed || !(hasWork || this.#timer || this.#parts.isShared)) return;
-    this.#timer ??= setTimeout(() => {
+    const retry = () => {
       this.#timer = void 0;
-      this.wake();
-    }, RETRY_MS);
+      this.#flush(this.#skips-- > 0).catch(() => null);
+    };
+    this.#timer ??= setTimeout(retry, RETRY_MS * (1 - Math.random() / 3));
     this.#timer[hasWork ? "ref" : "unref"]?.();
   }
   #sendSoon() {
@@ -1391,6 +1402,9 @@ var Outbox = class {
     );
     const { error, isFinal } = outcome;
     this.#isOffline = !isFinal && !(error instanceof SafeRouteError && error.status);
+    if (isPositions(call)) this.#havePositionsFailed = !isFinal;
+    this.#failures = isFinal ? 0 : this.#failures + 1;
+    this.#skips = Math.floor(Math.random() * Math.min(this.#failures / 2, MOST_SKIPS + 1));
     const tookMs = Date.now() - began;
     const subject = isFinal ? this.#parts.subjectOf(call) : void 0;
     const heard = Promise.all(this.#listeners.map((listener) => notify(() => listener({ ...outcome, call: { ...call } }))));

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import random
 import re
 import time
 from collections.abc import Callable, Coroutine, Mapping
@@ -21,6 +22,9 @@ from saferoute_client.transport import plain
 from saferoute_client.values import Values
 
 _RETRY_S = 3
+_MOST_SKIPS = 4
+"""Failures skip up to this many retries. With more, a waiting arrival could cause an alarm."""
+_URGENT_CALLS = {*EMERGENCY_CALLS, *ALL_CLEARS, "acknowledge_alert"}
 _TIMES = {SOS: "raised_at", "end_journey": "ended_at", **dict.fromkeys(ALL_CLEARS, "said_at")}
 """The argument for the time of the tap, in calls that mean something else if they arrive late."""
 
@@ -67,7 +71,8 @@ class Outbox:
         self._tasks: set[asyncio.Task[Any]] = set()
         self._first_attempt: asyncio.Task[None] | None = None
         self._timer: asyncio.Task[None] | None = None
-        self._is_offline = False
+        self._is_offline = self._have_positions_failed = False
+        self._failures = self._skips = 0
         self.is_closed = False
 
     def on_outcome(self, listener: Callable[[Outcome], object]) -> None:
@@ -98,15 +103,19 @@ class Outbox:
             QueuedCall(name=name, given=plain(given), person=person, key=key, subject=subject)
         )
         self.retry_later()
+        is_failing = self._is_offline or self._have_positions_failed
         if name == SOS:
             self._first_attempt = self._start(self._send_sos(entry))
             self._withdraw_all_clears(person, subject)
-        # Without a network the queue grows long, and a round for each position costs ever more.
-        elif not (self.is_closed or (self._is_offline and entry.is_positions)):
+        # While sending fails, a round for each position costs ever more, and defeats the backoff.
+        elif not (self.is_closed or (is_failing and entry.is_positions)):
             self._start(self._send_all())
 
     async def flush(self) -> bool:
         """Try to send everything now, and return whether nothing is left."""
+        return await self._flush(is_skipped=False)
+
+    async def _flush(self, *, is_skipped: bool) -> bool:
         self.retry_later()
         self._load()
         self._queue.catch_up()
@@ -115,7 +124,8 @@ class Outbox:
             # The token function may by now give the token of somebody else whose calls wait.
             with contextlib.suppress(Exception):
                 await asyncio.wait_for(self._auth.ask_owner(), _RETRY_S)
-        await self._send_all()
+        if not is_skipped or any(each.name in _URGENT_CALLS for each in self._own()):
+            await self._send_all()
         return self._queue.is_loaded and not self._own()
 
     async def insist(self, is_done: Callable[[], bool], limit_s: float) -> None:
@@ -168,8 +178,9 @@ class Outbox:
         async def retry() -> None:
             # Another client may leave calls in a durable storage.
             while self._queue or self._queue.is_durable:
-                await asyncio.sleep(_RETRY_S)
-                self.wake()
+                await asyncio.sleep(_RETRY_S * (1 - random.random() / 3))  # noqa: S311
+                self._start(self._flush(is_skipped=self._skips > 0))
+                self._skips -= 1
 
         if (self._timer is None or self._timer.done()) and not self.is_closed:
             self._timer = self._start(retry())
@@ -234,6 +245,10 @@ class Outbox:
         except Exception as error:  # The app's token function may raise anything.
             outcome = Outcome(call, _is_refusal(call, error), error=error)
         self._is_offline = not outcome.is_final and getattr(outcome.error, "status", 0) == 0
+        if batch.first.is_positions:
+            self._have_positions_failed = not outcome.is_final
+        self._failures = 0 if outcome.is_final else self._failures + 1
+        self._skips = int(random.random() * min(self._failures / 2, _MOST_SKIPS + 1))  # noqa: S311
         self._order.note(batch, outcome.is_final, outcome.error, time.monotonic() - began)
         for listener in self._listeners:
             notify(listener, outcome)

@@ -86,3 +86,24 @@ test("an error of the storage is reported, but one late read is not", async (con
   await new Values({ read: () => Promise.reject(new Error()) }).peek("device");
   assert.equal(mock.callCount(), 1);
 });
+
+test("positions back off while the server refuses them, but an SOS does not", async (t) => {
+  const [retries, paths, wait] = [[], [], setTimeout];
+  t.mock.method(Math, "random", () => 0.99);
+  t.mock.method(globalThis, "setTimeout", (run, ms) => (ms > 2000 && ms < 3000 ? [retries.push(run)] : wait(run, ms)));
+  const busy = new SafeRoute(url, { token, fetch: async (path) => paths.push(path) && new Response("", { status: 503 }) });
+  async function attempts(name) {
+    paths.length = 0;
+    for (let round = 0; round < 30; round++) {
+      await busy.outbox.add("record_points", { journey_id: "walk", points: [{}] });
+      retries.shift()();
+      await new Promise((resolve) => wait(resolve, 2));
+    }
+    return paths.filter((path) => path.endsWith(name)).length;
+  }
+  const uploads = await attempts("record_points");
+  assert(uploads >= 6 && uploads <= 16, `${uploads} uploads`);
+  await busy.outbox.add("raise_sos", {});
+  assert((await attempts("raise_sos")) >= 30);
+  busy.close();
+});
