@@ -50,7 +50,7 @@ def test_others_at_her_address_cannot_block_her_arrival(strict_front: Front, has
                 while shared.post(flooded, json={}, headers=headers | key).status_code != 429:
                     pass
             answer = shared.post(path, json={}, headers=bearer(sub=str(uuid4())) | key)
-            assert answer.status_code in (400, 404), path  # The API misses the arguments.
+            assert answer.json()["code"] in ("PGRST202", "SR047"), path  # Only the API says these.
 
 
 def test_a_flood_of_arrivals_waits_and_is_then_refused(started: Apis) -> None:

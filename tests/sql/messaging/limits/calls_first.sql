@@ -2,7 +2,7 @@
 select plan(9);
 insert into core.contacts (contact_id, user_id, name, from_name, channel, address, language, priority, state)
 select
-    tests.id(100 * n + w),
+    gen_random_uuid(),
     tests.id(w),
     'Sam',
     'Ann',
@@ -25,6 +25,7 @@ insert into tests.claims (claim)
 select c from core.sendable_deliveries as d, tasks.claim_delivery(d.delivery_id) as c where c is not null;
 select tasks.note_sent((claim ->> 'claim_id')::uuid, 'twilio', claim ->> 'claim_id') from tests.claims;
 select string_agg(right(claim ->> 'address', 3), ' ' order by claim ->> 'address') from tests.claims
+where claim ->> 'channel' = 'sms'
 $$;
 create function pg_temp.offer() returns void language sql as $$
 select tasks.offer_senders('[
