@@ -141,6 +141,8 @@ def _servers() -> list[str]:
 
 
 def _restore(way: Way, changes: Path, without: list[str], *, yes: bool) -> None:
+    if not yes:  # Only the next WAL file shows whether the archive lacks its end.
+        recovery.archive_up_to(pgbackrest.open_repository(), way)
     if target.current().kind not in (target.Kind.LOCAL, target.Kind.SERVER):
         carry_over.save(_servers(), way.since, changes)
         _show_for_cluster(way, carry_over.plan(changes, without))

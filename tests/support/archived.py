@@ -66,7 +66,7 @@ class Archived:
         recovery.fetch(self.repository, self.server, way)
         self.server.log.write_text("")
         self.server.start()
-        recovery.wait_until_recovered(self.server, self.server.log.read_text, lambda: True)
+        recovery.wait_until_recovered(self.server, way, self.server.log.read_text, lambda: True)
         self.server.stop()
         recovery.finish(self.server, None)
         self.server.start()

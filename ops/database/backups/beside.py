@@ -134,14 +134,14 @@ def start(repository: Repository, way: Way) -> Copy:
             with step(f"Restoring {way.backup.label}"):
                 recovery.fetch(repository, copy.server, way)
             with step("Replaying the WAL up to the requested time"):
-                _recover(copy.server)
+                _recover(copy.server, way)
         except BaseException:
             copy.remove()
             raise
     return copy
 
 
-def _recover(server: Server) -> None:
+def _recover(server: Server, way: Way) -> None:
     """Replay the WAL with settings of its own, and open the copy."""
     automatic = server.data / "postgresql.auto.conf"
     lines = automatic.read_text().splitlines(keepends=True)
@@ -155,7 +155,7 @@ def _recover(server: Server) -> None:
         postgres.run(
             "pg_ctl", "-D", server.data, "-l", server.log, "start", env=ENVIRONMENT_OPTIONS
         )
-    recovery.wait_until_recovered(server, server.log.read_text, lambda: _is_running(server))
+    recovery.wait_until_recovered(server, way, server.log.read_text, lambda: _is_running(server))
     private.write(automatic, "", "postgres")
     _reopen(server)
     server.adopt()

@@ -122,22 +122,28 @@ def _unreachable(archive: timelines.Archive) -> str:
 def verify() -> None:
     """Verify the checksum of every backup file, and look for missing WAL.
 
+    It fails if the newest data cannot be restored. The other commands then know what is damaged.
     Intact files do not prove that a server can start from them, so test a restore now and then.
     """
     repository = pgbackrest.open_repository()
     if mismatch := passphrase.mismatch(repository):
         raise OperatorError(mismatch)
-    said = repository.run("verify", "--output=text", "--verbose")
-    typer.echo(said.strip())
-    if "status: error" in said or re.search(r"(missing|invalid|other): [1-9]", said):
-        raise OperatorError(
-            "some backups are damaged: make a new one with `saferoute backup --full`"
-        )
+    report, damaged = repository.verify()
+    typer.echo(report)
+    if damaged:
+        typer.echo(f"Damaged, and of no use for a restore: {', '.join(sorted(damaged))}.")
+    if _is_newest_damaged(repository) or ("status: error" in report and not damaged):
+        raise OperatorError("The backups are damaged. Run `saferoute backup --full`.")
     archive = timelines.read(repository)
     if periods := _unreachable(archive):
         typer.echo(f"WAL is missing, so you cannot restore to a time {periods}.")
     if archive.backups and (gap := archive.way_to(datetime.now(UTC))[2]):
         raise OperatorError(f"{gap}. Run `saferoute backup`.")
+
+
+def _is_newest_damaged(repository: Repository) -> bool:
+    """Return whether `verify` has found the newest backup damaged, or one that it builds on."""
+    return any(each.label in repository.damaged() for each in repository.backups()[-1:])
 
 
 @app.command()
@@ -148,7 +154,7 @@ def health(as_json: console.AsJson = False) -> None:
     if one is, and 2 if the check itself failed. Red means that some point in time cannot be
     restored, now or soon: there is no backup from the last two days, the backup folder is missing
     or too full for the next full backup, the last backup failed, WAL is not being archived, or some
-    WAL since the newest backup is missing.
+    WAL since the newest backup is missing. It reads no file, so it knows of damage from `verify`.
     """
     found = backup_health.read(pgbackrest.open_repository())
     if as_json:
@@ -225,7 +231,7 @@ def _run(repository: Repository, *, full: bool) -> None:
     known = repository.backups()
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
-    kind = "full" if full or is_due else "incr"
+    kind = "full" if full or is_due or _is_newest_damaged(repository) else "incr"
     if kind == "full" and known:
         _require_room(repository, known)
     with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:

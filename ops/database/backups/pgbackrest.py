@@ -25,6 +25,11 @@ from ops.shared.errors import OperatorError
 STANZA = "saferoute"
 _SEGMENT = re.compile(r"/([0-9A-F]{24})-[0-9a-f]{40}[^/]*$")
 _HISTORY = re.compile(r"/([0-9A-F]{8})\.history[^/]*$")
+_DAMAGED = re.compile(
+    r"/([0-9A-F]{24})-[0-9a-f]{40}|backup: (\S+), status: (?:invalid|manifest missing)"
+)
+_DAMAGE_NOTE = f"archive/{STANZA}/damaged.txt"
+_EXIT_FILE_MISSING = 55
 _EXIT_OTHER_SERVER = 28
 """pgBackRest's exit code if the repository belongs to another server, or to this server before a
 PostgreSQL upgrade.
@@ -74,6 +79,7 @@ class Stored:
     name: str
     path: str
     at: datetime
+    size: int
 
 
 @dataclass(frozen=True)
@@ -225,9 +231,29 @@ class Repository:
         found = [_backup(e) for e in known.get("backup", []) if e["database"]["id"] == newest]
         return sorted(found, key=lambda each: each.ended)
 
-    def segments(self) -> dict[str, datetime]:
-        """Return the archived WAL segments, with the time each was archived."""
-        return {each.name: each.at for each in self._archived(_SEGMENT)}
+    def segments(self) -> list[Stored]:
+        """Return the archived WAL segments."""
+        return list(self._archived(_SEGMENT))
+
+    def verify(self) -> tuple[str, set[str]]:
+        """Read every file, and return the report and the names of the damaged segments and backups.
+
+        The names are noted in the repository, so that every host knows them without a database.
+        """
+        said = self.run("verify", "--output=text", "--verbose", "--log-level-console=info")
+        names = {segment or label for segment, label in _DAMAGED.findall(said)}
+        if names != self.damaged():
+            self.run("repo-put", "--raw", _DAMAGE_NOTE, stdin="\n".join(sorted(names)))
+        return said[said.rfind(f"stanza: {STANZA}") :].partition("\n20")[0].strip(), names
+
+    def damaged(self) -> set[str]:
+        """Return the names that the last `verify` has noted."""
+        try:
+            return set(self.run("repo-get", "--raw", _DAMAGE_NOTE).split())
+        except BackupError as error:
+            if error.code != _EXIT_FILE_MISSING:
+                raise
+            return set()
 
     def histories(self) -> dict[int, tuple[datetime, str]]:
         """Map each timeline number to the time its history file was archived and the file's text.
@@ -261,7 +287,7 @@ class Repository:
         listing = json.loads(self.run("repo-ls", "--output=json", "--recurse", folder) or "{}")
         for name, entry in listing.items():
             if entry["type"] == "file" and (found := pattern.search(f"/{name}")):
-                yield Stored(found[1], f"{folder}/{name}", _time(entry["time"]))
+                yield Stored(found[1], f"{folder}/{name}", _time(entry["time"]), entry["size"])
 
     def _information(self) -> dict[str, Any]:
         said = self.run("info", "--output=json")

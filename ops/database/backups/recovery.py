@@ -4,7 +4,7 @@ import os
 import re
 import shutil
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -15,7 +15,7 @@ import typer
 from common.settings import settings
 from ops.database.backups import command as backup
 from ops.database.backups import timelines
-from ops.database.backups.pgbackrest import Backup, BackupError, Repository
+from ops.database.backups.pgbackrest import Backup, BackupError, Repository, lsn
 from ops.servers import passwords, private
 from ops.servers import postgres as cluster
 from ops.servers.postgres import Server
@@ -27,6 +27,7 @@ EXAMPLE = "2026-11-24T02:10:00+00:00"
 LATEST = "all that is archived"
 _SECONDS_TO_ARCHIVE = 60
 _OTHER_TIME = "Choose a time from `saferoute backup list`, or `--to latest`."
+_VERIFY = "Run `saferoute backup verify`, which names damaged files and the times within reach"
 SETTINGS = (
     "restore_command",
     "recovery_target_time",
@@ -48,6 +49,7 @@ REPLAY_HBA = "host all all all reject\n"
 _STALLED_S = 900.0
 _CLOCKS_DIFFER = timedelta(seconds=5)
 """The repository has its own clock, and cuts the times of its files to whole seconds."""
+_DONE = re.compile(r"redo done at ([0-9A-F/]+)")
 _FATAL = re.compile(r"\[\d+\] FATAL: +(.*)")
 """Matches a fatal error of the server itself, but not of a client session, whose log lines have a
 user name before FATAL.
@@ -65,6 +67,9 @@ class Way:
     backup: Backup
     timeline: int
     archived_until: datetime | None
+    segments: Sequence[str] = ()
+    """The WAL segments that a recovery to the end of the archive is expected to replay."""
+    gap: timelines.Gap | None = None
 
     @property
     def since(self) -> datetime:
@@ -105,18 +110,20 @@ def parse(text: str, now: datetime) -> datetime | None:
     return moment.astimezone(UTC)
 
 
-def find_way(repository: Repository, moment: datetime | None) -> Way:
+def find_way(repository: Repository, moment: datetime | None, earlier: Way | None = None) -> Way:
     """Plan the recovery to `moment`. Raise OperatorError if a gap in the WAL comes before it.
 
-    If `moment` is None, the recovery ends at such a gap, and a warning says so.
+    If `moment` is None, the recovery ends at such a gap, and a warning says so, unless the
+    `earlier` plan had the same gap.
     """
     archive = timelines.read(repository)
     found, timeline, gap = archive.way_to(moment or datetime.now(UTC))
     if gap and moment:
         raise OperatorError(f"{gap}. {_OTHER_TIME}")
-    if gap:
+    if gap and not (earlier and earlier.gap == gap):
         typer.echo(f"Warning: {gap}. All later data will be MISSING from it.", err=True)
-    return Way(moment, found, timeline, archive.newest_segment_at)
+    segments = [each for each in archive.needed(found, timeline) if not gap or each < gap.first]
+    return Way(moment, found, timeline, archive.newest_segment_at, segments, gap)
 
 
 def require_room(folder: Path, way: Way) -> None:
@@ -145,7 +152,7 @@ def archive_up_to(repository: Repository, way: Way) -> None:
         if not (way.moment and way.archived_until and way.moment < way.archived_until):
             raise
     # Plan again, because dropped WAL shows as a gap only once a later segment has arrived.
-    until = find_way(repository, way.moment).archived_until
+    until = find_way(repository, way.moment, way).archived_until
     if way.moment and until and way.moment > until + _CLOCKS_DIFFER:
         raise OperatorError(
             f"The archived WAL ends before that time, at {timelines.shown(until)}. {_OTHER_TIME}"
@@ -183,8 +190,7 @@ def fetch(repository: Repository, server: Server, way: Way) -> None:
             )
         except BackupError as error:
             raise OperatorError(
-                f"Cannot restore the backup {way.backup.label} ({error}). Check the backups with "
-                "`saferoute backup verify`."
+                f"Cannot restore the backup {way.backup.label} ({error}). {_VERIFY}."
             ) from error
     cluster.bin_directory_of(server.data)  # This fails if the backup's version is not installed.
 
@@ -197,7 +203,9 @@ def move(fetched: Server, server: Server) -> None:
     fetched.data.rename(server.data)
 
 
-def wait_until_recovered(server: Server, said: Callable[[], str], runs: Callable[[], bool]) -> None:
+def wait_until_recovered(
+    server: Server, way: Way, said: Callable[[], str], runs: Callable[[], bool]
+) -> None:
     """Wait until the server has finished recovery. `said` returns the text of its log.
 
     Raise OperatorError if the server fails, stops, or gets no further WAL file for a long time.
@@ -216,6 +224,15 @@ def wait_until_recovered(server: Server, said: Callable[[], str], runs: Callable
                 "WAL files. Check that the backups can be reached."
             )
         time.sleep(0.2)
+    # PostgreSQL takes a file that it cannot read for the end of the archive.
+    if way.moment is None and (done := _DONE.search(said())):
+        left = [each for each in way.segments if timelines.start_of(each) > lsn(done[1])]
+        if left:
+            typer.echo(
+                f"Warning: The replay ended before the WAL file {left[0]}, which is archived. All "
+                f"later data are MISSING. {_VERIFY}.",
+                err=True,
+            )
 
 
 def finish(server: Server, todays: passwords.Passwords | None) -> str | None:
@@ -244,9 +261,6 @@ def finish(server: Server, todays: passwords.Passwords | None) -> str | None:
 def _refuse_failed(log: str) -> None:
     """Raise OperatorError if the log of a recovering server shows a fatal error."""
     if "recovery ended before configured recovery target" in log:
-        raise OperatorError("The archived WAL ends before that time: choose `--to latest`")
+        raise OperatorError(f"The readable WAL ends before that time. {_VERIFY}")
     if found := _FATAL.search(log):
-        raise OperatorError(
-            f"PostgreSQL could not recover from the backup ({found[1]}): check the backups with "
-            "`saferoute backup verify`"
-        )
+        raise OperatorError(f"PostgreSQL could not recover from the backup ({found[1]}). {_VERIFY}")

@@ -5,7 +5,7 @@ follow the timeline that the primary was using at that time, even if a later res
 that timeline.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -43,7 +43,7 @@ class Timeline:
 
 @dataclass(frozen=True)
 class Gap:
-    """Missing WAL, from the segment `first` on. Recovery ends there, at the latest at `until`."""
+    """A missing or damaged segment `first`. Recovery ends there, at the latest at `until`."""
 
     first: str
     until: datetime
@@ -51,18 +51,19 @@ class Gap:
     def __str__(self) -> str:
         """Describe the gap, as the beginning of a sentence."""
         return (
-            f"The WAL from {self.first} on was not archived, so a restore gets no further than "
+            f"The WAL file {self.first} is missing or damaged, so a restore gets no further than "
             f"{shown(self.until)}"
         )
 
 
 @dataclass(frozen=True)
 class Archive:
-    """A snapshot of the repository's contents."""
+    """A snapshot of the repository's usable contents, and the names of its `damaged` segments."""
 
     backups: Sequence[Backup]
     timelines: Mapping[int, Timeline]
     segments: Mapping[str, datetime]
+    damaged: Collection[str] = ()
 
     @property
     def newest_segment_at(self) -> datetime | None:
@@ -89,7 +90,7 @@ class Archive:
             if backup.ended <= moment and is_on_the_way:
                 gap = self.gap(backup, timeline)
                 # A server cannot start without the WAL that was written during its backup.
-                if gap is None or _number(gap.first) * _SEGMENT_BYTES >= backup.stop_lsn:
+                if gap is None or start_of(gap.first) >= backup.stop_lsn:
                     return backup, timeline, gap if gap and gap.until <= moment else None
         raise OperatorError(
             f"no usable backup of PostgreSQL's timeline {timeline} is older than {shown(moment)}: "
@@ -97,25 +98,30 @@ class Archive:
         )
 
     def gap(self, backup: Backup, timeline: int, written: str | None = None) -> Gap | None:
-        """Return the first gap that a recovery from `backup` along `timeline` would meet.
+        """Return the first gap that a recovery from `backup` along `timeline` would meet."""
+        until = backup.ended
+        for name in self.needed(backup, timeline, written):
+            if name not in self.segments:
+                return Gap(name, until)
+            until = max(backup.ended, self.segments[name])
+        return None
 
-        A segment is missing if a later one is archived, a later timeline has begun, or it is not
+    def needed(self, backup: Backup, timeline: int, written: str | None = None) -> list[str]:
+        """Return the segments that a recovery from `backup` along `timeline` should replay.
+
+        A segment is expected if a later one is archived, a later timeline has begun, or it is not
         newer than `written`, the segment that the primary has last handed to the archive.
         """
         # The segment that contains a fork is read from the new timeline, which has a copy of it.
         ends = {number: at // _SEGMENT_BYTES for number, at in self._forks(timeline).items()}
 
-        def needed(number: int) -> str:
+        def name_of(number: int) -> str:
             return _name(min((t for t in ends if number < ends[t]), default=timeline), number)
 
-        names = [*self.segments, written] if written else self.segments
-        on_the_way = [_number(name) + 1 for name in names if name == needed(_number(name))]
-        until, end = backup.ended, max([0, *on_the_way, *ends.values()])
-        for name in map(needed, range(_number(backup.first_segment), end)):
-            if name not in self.segments:
-                return Gap(name, until)
-            until = max(backup.ended, self.segments[name])
-        return None
+        names = [*self.segments, *self.damaged, *filter(None, [written])]
+        on_the_way = [_number(name) + 1 for name in names if name == name_of(_number(name))]
+        end = max([0, *on_the_way, *ends.values()])
+        return list(map(name_of, range(_number(backup.first_segment), end)))
 
     def unreachable(self, now: datetime) -> dict[datetime, datetime]:
         """Map the start of each period that a gap has made unrestorable to its end."""
@@ -157,7 +163,10 @@ def read(repository: Repository) -> Archive:
     timelines = {
         number: _timeline(number, at, text) for number, (at, text) in repository.histories().items()
     }
-    return Archive(repository.backups(), timelines, repository.segments())
+    noted, stored = repository.damaged(), repository.segments()
+    sound = {each.name: each.at for each in stored if each.size and each.name not in noted}
+    backups = [each for each in repository.backups() if each.label not in noted]
+    return Archive(backups, timelines, sound, {each.name for each in stored} - sound.keys())
 
 
 def _timeline(number: int, began: datetime, text: str) -> Timeline:
@@ -166,6 +175,11 @@ def _timeline(number: int, began: datetime, text: str) -> Timeline:
     # The last line of the history file says why the timeline began: "before <time>" after a
     # point-in-time restore, and "no recovery target specified" in all other cases.
     return Timeline(number, began, forks, not lines[-1][2].startswith("no recovery target"))
+
+
+def start_of(segment: str) -> int:
+    """Return the LSN at which a segment begins."""
+    return _number(segment) * _SEGMENT_BYTES
 
 
 def _number(segment: str) -> int:

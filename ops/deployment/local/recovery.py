@@ -123,7 +123,7 @@ def restore(
         old = _place_for_old(profile) if profile.primary.server.data.exists() else None
         write_note(profile, way.moment, old)
         try:
-            _replace(profile, old)
+            _replace(profile, way, old)
             changed = startup.start_database(profile)
             refused = 0
             if planned:
@@ -143,7 +143,7 @@ def restore(
         )
 
 
-def _replace(profile: Profile, old: Path | None) -> None:
+def _replace(profile: Profile, way: Way, old: Path | None) -> None:
     """Replace the data folder with the fetched backup, and recover to the target time."""
     name, primary, supervisor = profile.primary.name, profile.primary.server, profile.supervisor
     todays = passwords.of_logins()
@@ -164,6 +164,7 @@ def _replace(profile: Profile, old: Path | None) -> None:
         try:
             recovery.wait_until_recovered(
                 primary,
+                way,
                 lambda: log.read_bytes()[begin:].decode(errors="replace"),
                 lambda: not supervisor.has_failed(name),
             )

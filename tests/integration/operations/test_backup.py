@@ -177,7 +177,7 @@ def test_health_reports_unarchived_and_dropped_wal(
     recovery.archive_everything(archived.conninfo)
     (problem,) = backup_health.read(archived.repository).problems
     assert "a restore gets no further than" in problem
-    with pytest.raises(OperatorError, match="was not archived"):
+    with pytest.raises(OperatorError, match="is missing or damaged"):
         recovery.find_way(archived.repository, archived.moment())
     backup.make(archived.repository)
     assert backup_health.read(archived.repository).state == "green"

@@ -107,13 +107,63 @@ def test_a_gap_before_a_promotion_is_named_everywhere(archived: Archived, run) -
     assert seen_by_a_cluster(archived)[0] == "ok"
 
 
+def damage(archived: Archived, pattern: str, share: float = 0.5) -> bytes:
+    """Cut off a file of the repository, and return what it held."""
+    file = max(archived.repository.folder.glob(pattern), key=lambda each: each.stat().st_size)
+    whole = file.read_bytes()
+    file.write_bytes(whole[: int(len(whole) * share)])
+    return whole
+
+
+def test_a_damaged_wal_file_is_a_gap(archived: Archived, run) -> None:
+    write(archived, "before_the_damage")
+    segment = write(archived, "damaged")
+    write(archived, "after_the_damage")
+    damage(archived, f"archive/**/{segment}*")
+    tables, said = restored(archived, run, "before_the_damage", "after_the_damage")
+    assert (tables, f"ended before the WAL file {segment}" in said) == (["before_the_damage"], True)
+
+    verify, health = run("backup", "verify"), run("backup", "health")
+    assert (verify.returncode, segment in verify.stderr) == (2, True)
+    assert (health.returncode, segment in health.stdout) == (1, True)
+    refused = run("restore", "--beside", "--to", archived.moment())
+    assert (refused.returncode, "gets no further than" in refused.stderr) == (2, True)
+    assert "Backup " in run("backup", "--due").stdout
+    assert [run("backup", word).returncode for word in ("health", "verify")] == [0, 0]
+
+
+def test_an_empty_last_wal_file_is_a_gap_until_it_is_put_back(archived: Archived, run) -> None:
+    segment = write(archived, "emptied")
+    whole = damage(archived, f"archive/**/{segment}*", 0)
+    assert ", except " in run("backup", "list").stdout
+    assert [run("backup", word).returncode for word in ("health", "verify")] == [1, 2]
+    next(archived.repository.folder.glob(f"archive/**/{segment}*")).write_bytes(whole)
+    assert [run("backup", word).returncode for word in ("verify", "health")] == [0, 0]
+
+
+def test_a_damaged_backup_is_replaced_by_a_full_one(archived: Archived, run) -> None:
+    full = [each for each in archived.repository.backups() if each.kind == "full"][-1]
+    damage(archived, f"backup/saferoute/{full.label}/**/*")
+    verify = run("backup", "verify")
+    assert (verify.returncode, full.label in verify.stdout.partition("Damaged")[2]) == (2, True)
+    assert run("backup", "health").returncode == 1
+    assert ", full: " in run("backup", "--due").stdout
+    assert [run("backup", word).returncode for word in ("health", "verify")] == [0, 0]
+
+
+def test_the_plan_warns_if_the_end_of_the_archive_is_missing(archived: Archived, run) -> None:
+    lose(archived, write(archived, "at_the_end"))
+    assert run("restore", "--to", "latest").stderr.count("gets no further than") == 1
+
+
 def test_a_timeline_without_its_history_is_restorable_from_its_own_backup(archived, run) -> None:
     promote(archived)
     segment = write(archived, "without_history")
     lose(archived, f"{segment[:8]}.history")
     assert "would follow timeline" in run("backup", "health").stdout
     assert backup.catch_up(archived.repository)
-    assert restored(archived, run, "without_history")[0] == ["without_history"]
+    tables, said = restored(archived, run, "without_history")
+    assert (tables, "Warning" in said) == (["without_history"], False)
 
 
 @pytest.mark.usefixtures("run")

@@ -20,7 +20,7 @@ from tests.support.waiting import wait_for
 def test_a_replay_that_cannot_finish_ends_with_the_reason(tmp_path, monkeypatch, log, runs, reason):
     monkeypatch.setattr(recovery, "_STALLED_S", 0.1)
     with pytest.raises(OperatorError, match=reason):
-        recovery.wait_until_recovered(Server(tmp_path, 0), lambda: log, lambda: runs)
+        recovery.wait_until_recovered(Server(tmp_path, 0), None, lambda: log, lambda: runs)
 
 
 def test_a_long_step_reports_without_a_terminal(monkeypatch, capsys):
