@@ -106,8 +106,8 @@ def _results(version: str, rounds: list[Round]) -> list[Result]:
     return [
         time_of("longest wait of a call for a lock", "wait", "<= 250"),
         time_of("CPU time behind the gate", "cpu"),
-        time_of("slowest SOS during the migration", "sos_migrating"),
-        time_of("slowest SOS in the rest of the upgrade", "sos_otherwise"),
+        time_of("slowest SOS during the migration", "sos_migrating", "<= 250"),
+        time_of("slowest SOS in the rest of the upgrade", "sos_otherwise", "<= 250"),
         Result(failures, sum(each.failed for each in rounds), "", goal="<= 0", rounds=len(rounds)),
     ]
 
