@@ -33,6 +33,13 @@ on conflict do nothing;
 """
 _quote = cache(sql.quote)
 _FINAL_LINK = re.compile(r" ?: \{link\}$")
+_ADVICE = (
+    "call_walker",
+    "call_walker_in_outage",
+    "do_not_call_walker",
+    "words_are_kept",
+    "words_are_shown",
+)
 _Template = tuple[str, str, str | None, str]
 """A message's name, channel, subject and body."""
 
@@ -161,7 +168,7 @@ def _other_templates(texts: Texts) -> Iterator[_Template]:
         yield name, "sms", None, f"Safe Route: {body}"
         yield name, "email", f"Safe Route: {_FINAL_LINK.sub('', sentence)}", body
         yield name, "web_push", "Safe Route", f"{_FINAL_LINK.sub('.', sentence)} {texts['notice']}"
-    for name in ("call_walker", "do_not_call_walker", "words_are_kept", "words_are_shown"):
+    for name in _ADVICE:
         yield name, "sms", None, texts[name]
     for name, body in texts["messengers"].items():
         yield name, "web_push", "Safe Route", body

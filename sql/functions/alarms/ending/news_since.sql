@@ -31,4 +31,4 @@ comment on function core.news_since(uuid, timestamptz, boolean, uuid[]) is
 'Returns who has added bad news to an alert since an all-clear was given at p_said_at: walker, watch or contact. '
 'An all-clear ends an alert only if nobody has. p_is_named says whether it names this alert, and p_ended_walks are the '
 'walks that it ends. A null time stands for now.';
-grant execute on function core.news_since(uuid, timestamptz, boolean, uuid[]) to saferoute_api;
+grant execute on function core.news_since(uuid, timestamptz, boolean, uuid[]) to saferoute_api, saferoute_tasks;

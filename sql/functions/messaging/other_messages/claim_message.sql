@@ -6,6 +6,7 @@ declare
     v_message core.outbound_messages;
     v_endpoint core.notification_endpoints;
     v_omits_request boolean;
+    v_wording text;
 begin
     select m.* into v_message from core.outbound_messages as m
     where m.message_id = p_message_id and m.status in ('queued', 'claimed') and m.not_after > clock_timestamp()
@@ -73,8 +74,17 @@ begin
         perform core.note_message_failed(v_message.claim_id, 'the browser or app was removed', null, true);
         return null;
     end if;
-    -- These ask for the reply HOME, which ends nothing if she has a cancel code.
-    if v_message.template in ('arrival_due', 'are_you_home', 'own_alarm_raised') then
+    v_wording := v_message.template;
+    if core.message_template('outage_' || v_wording, v_message.channel, 'en') is not null then
+        if core.is_in_outage(v_message.user_id) then
+            v_wording := 'outage_' || v_wording;
+            -- Only a poll can find her reply, and it must do so before the real deadline.
+            v_message.parameters['due_at']
+                := to_jsonb((v_message.parameters ->> 'due_at')::timestamptz - interval '30 seconds');
+        end if;
+    end if;
+    -- These ask only for the reply HOME, which ends nothing if she has a cancel code.
+    if v_wording in ('arrival_due', 'are_you_home', 'own_alarm_raised', 'outage_own_alarm_raised') then
         v_omits_request := core.has_cancel_code(v_message.user_id);
     end if;
     return json_build_object(
@@ -84,7 +94,7 @@ begin
         'address', v_message.address,
         'language', v_message.language,
         'template', v_message.template,
-        'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address, case
+        'text', core.message_text(v_wording, v_message.channel, v_message.language, v_message.address, case
             when v_message.parameters #>> '{event,type}' in ('watch', 'sos_received') then core.walker_emergency_number(v_message.user_id)
             else v_message.parameters #>> '{event,emergency_number}'
         end, v_omits_request),

@@ -50,6 +50,8 @@ begin
     end if;
 
     v_template := case
+        when v_has_code and p_result = 'checked_in' and core.is_in_outage(p_question.user_id)
+            then 'reply_code_after_outage'
         when p_event = 'arrive' and v_watch.journey_id = p_question.journey_id then 'reply_end_by_link'
         when p_is_shown and p_event <> 'arrive' and v_watch.state in ('alarm', 'ended') then 'reply_shown_to_walker'
         when p_result = 'alarm_raised' and v_watch.state = 'alarm' then 'reply_alarm_goes_on'

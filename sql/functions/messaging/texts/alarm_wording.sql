@@ -40,9 +40,16 @@ begin
         end into v_template
         from core.alert_events as e
         where e.alert_id = p_alert.alert_id and e.event in ('acknowledged', 'not_safe');
-    elsif p_alert.cause <> 'sos' and starts_with(v_template, 'alert_') then
+    elsif p_alert.cause <> 'sos' and (starts_with(v_template, 'alert_') or v_template = 'escalated_concern') then
         -- She is most likely asleep at home. But a call could give away a walker who is hiding.
-        select 'call_walker' into v_advice where not exists (
+        select case
+            -- Her own words may be bad news, which we must not play down.
+            when p_alert.message is null and core.is_in_outage(p_alert.user_id, p_alert.raised_at)
+                and core.news_since(p_alert.alert_id, p_alert.raised_at, false) <@ '{watch}'
+                then 'call_walker_in_outage'
+            when v_template <> 'escalated_concern' then 'call_walker'
+        end into v_advice
+        where not exists (
             select from core.alerts as a
             where a.user_id = p_alert.user_id and a.ended_at is null and (a.is_silent or a.is_duress)
         );

@@ -34,6 +34,13 @@ begin
     update core.self_test as t set
         running_id = null,
         problem = v_problem,
+        outage = case
+            when upper_inf(t.outage) and p_problem is null
+                then tstzrange(lower(t.outage), greatest(lower(t.outage), clock_timestamp()))
+            -- If no test has ever passed, a setting is wrong.
+            when upper_inf(t.outage) or p_problem is null or t.passed_at is null then t.outage
+            else tstzrange(t.started_at, null)
+        end,
         failures = case when v_problem is null then 0 else t.failures + 1 end,
         passed_at = case when v_problem is null then clock_timestamp() else t.passed_at end,
         duration = case when v_problem is null then v_delivery.sent_at - t.started_at else t.duration end

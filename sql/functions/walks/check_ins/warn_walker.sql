@@ -34,7 +34,11 @@ begin
         'event', (core.walker_warning(p_watch, p_warning, p_now)).message || jsonb_build_object('link', v_link)
     );
     perform core.notify_walker_urgently(
-        p_watch.user_id, v_template, v_parameters, case p_warning when 'check_in_due' then 'push' when 'late' then 'first' else 'all' end
+        p_watch.user_id, v_template, v_parameters, case
+            when p_warning = 'check_in_due' then 'push'
+            when p_warning = 'late' and not core.is_in_outage(p_watch.user_id) then 'first'
+            else 'all'
+        end
     );
     -- Do not ring the phone of a walker who has called for help, because she may be hiding.
     if p_warning = 'overdue' and v_template = 'pre_warning' and not core.shows_open_alert(p_watch.user_id, null) then
@@ -43,5 +47,5 @@ begin
 end
 $$;
 comment on function core.warn_walker(core.watches, text, timestamptz) is
-'Sends a watch''s warning to the walker, with a check-in link. The reminder check_in_due is sent by push only. The first warning, late, is sent by push, or else by SMS or e-mail. The second, overdue, is sent on every channel and as a phone call, since the first was not answered.';
+'Sends a watch''s warning to the walker, with a check-in link. The reminder check_in_due is sent by push only. The first warning, late, is sent by push, or else by SMS or e-mail, and in an outage by all three. The second, overdue, is sent on every channel and as a phone call, since the first was not answered.';
 grant execute on function core.warn_walker(core.watches, text, timestamptz) to saferoute_tasks;

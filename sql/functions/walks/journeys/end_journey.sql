@@ -13,6 +13,7 @@ declare
     v_began_at constant timestamptz := clock_timestamp();
     v_code text;
     v_needs_code boolean;
+    v_ended_walks uuid[];
     v_ended_alerts integer;
 begin
     perform core.lock_walker(p_user_id);
@@ -35,13 +36,15 @@ begin
     where j.journey_id = p_journey_id
     returning j.* into v_journey;
     v_needs_code := core.end_watch(v_journey, p_has_arrived, v_code, clock_timestamp());
+    v_ended_walks := array(
+        select w.journey_id from core.watches as w where w.user_id = p_user_id and w.ended_at >= v_began_at
+    );
     -- "I am home" answers the alarm of her watch, or of an earlier one. A call for help needs an answer of its own.
     if v_code <> 'wrong' and (
         select bool_and(a.cause is distinct from 'sos') from core.shown_open_alerts as a where a.user_id = p_user_id and not a.is_drill
     ) is not false then
-        select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved', p_ended_at, p_journey_id || array(
-            select w.journey_id from core.watches as w where w.user_id = p_user_id and w.ended_at >= v_began_at
-        ))) into v_ended_alerts
+        select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved', p_ended_at, p_journey_id || v_ended_walks))
+        into v_ended_alerts
         from core.shown_unsettled_alerts as a
         where a.user_id = p_user_id and not a.is_drill and a.cause <> 'sos' and (
             -- Any end answers an alarm that had nobody to go to, or it would wake a contact who accepts hours later.
@@ -52,6 +55,8 @@ begin
             from core.watches as w
             where w.user_id = p_user_id and w.alert_id is not null and (core.alert_of_watch(w)).alert_id = a.alert_id
         );
+    elsif v_code = 'wrong' and p_has_arrived and not v_needs_code then
+        perform core.end_outage_alarm(v_journey, v_ended_walks);
     end if;
     if v_code = 'duress' and v_ended_alerts is null and (v_needs_code or p_code <> '') then
         perform core.raise_hidden_alert(p_user_id, p_journey_id);

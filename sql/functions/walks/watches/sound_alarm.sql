@@ -24,7 +24,8 @@ begin
     if exists (select from core.alert_contacts(v_watch.user_id)) and not core.shows_open_alert(v_watch.user_id, null) then
         perform core.notify_walker_urgently(
             v_watch.user_id, 'own_alarm_raised',
-            jsonb_build_object('link', l.link, 'event', jsonb_build_object('type', 'watch', 'event', 'alarm', 'link', l.link)), 'first'
+            jsonb_build_object('link', l.link, 'event', jsonb_build_object('type', 'watch', 'event', 'alarm', 'link', l.link)),
+            case when core.is_in_outage(v_watch.user_id) then 'all' else 'first' end
         )
         from core.make_check_in_link(v_watch, clock_timestamp() + interval '12 hours') as l (link);
     end if;

@@ -7,7 +7,8 @@ create table if not exists core.self_test (
     passed_at timestamptz,
     duration interval,
     failures integer not null default 0,
-    problem text
+    problem text,
+    outage tstzrange
 );
 comment on table core.self_test is 'The state of the self-test of the alarm, in one row.';
 comment on column core.self_test.installed_at is 'When the row was created. The first test is expected from then on.';
@@ -17,5 +18,6 @@ comment on column core.self_test.passed_at is 'When a test last passed.';
 comment on column core.self_test.duration is 'How long that test took from its start until the receiver had the message.';
 comment on column core.self_test.failures is 'The number of tests that have failed in a row.';
 comment on column core.self_test.problem is 'At which step the newest test stopped, and what to do; null if it passed.';
+comment on column core.self_test.outage is 'The last period in which the public address did not accept the test SOS. It has no upper bound while it lasts.';
 insert into core.self_test default values on conflict do nothing;
-grant select on core.self_test to saferoute_tasks;
+grant select on core.self_test to saferoute_api, saferoute_tasks;
