@@ -117,6 +117,7 @@ COMPONENTS: dict[str, Schema] = {
     "AlertStatus": record(
         **_ALERT,
         closed_by=nullable(TEXT),
+        provisional_until=nullable(TIME),
         nobody_reached=FLAG,
         recipients=list_of(
             record(

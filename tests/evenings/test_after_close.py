@@ -97,6 +97,28 @@ def test_contacts_have_time_to_answer_words_from_the_end_of_the_hour(family):
     assert "everybody again" in family.text(family.bea, "NOT SAFE")
 
 
+def test_her_data_and_her_apps_silence_last_as_long_as_words_keep_the_end_open(family):
+    family.sos(silent=True)
+    alert = close(family)["alert_id"]
+    family.wait(55)
+    family.text(family.ana, "he is back, at the door")
+    for minutes, is_open in (25, True), (6, False):
+        family.wait(minutes)
+        [is_needed] = family.server.run("select core.alerts_need_person(%s)", family.ana.user_id)
+        assert is_needed == is_open
+        until = family.ana.rpc("alert_status", alert_id=alert)["provisional_until"]
+        assert bool(until and family.server.seconds(until) > family.server.now) == is_open
+
+
+def test_after_her_cry_has_reopened_the_alert_her_app_names_no_helper(family):
+    family.sos()
+    family.text(family.mum, "On my way")
+    alert = close(family)["alert_id"]
+    family.text(family.ana, "help")
+    recipients = family.ana.rpc("alert_status", alert_id=alert)["recipients"]
+    assert "acknowledged" not in {d["state"] for each in recipients for d in each["deliveries"]}
+
+
 def test_a_texted_code_is_news_and_so_is_her_good_news_after_it(server):
     family = Family(server, code=True)
     family.sos()

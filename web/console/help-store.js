@@ -6,7 +6,7 @@ import { now } from "./clock.js";
 import { recall, remember } from "./preferences.js";
 import { read, write } from "./store.js";
 
-/** A contact's all-clear is provisional for this long. */
+/** A contact's all-clear is provisional for this long, unless words have extended it. */
 const PROVISIONAL_MS = 3600000;
 
 /** @param {any} alert */
@@ -19,7 +19,12 @@ export const isOpen = (alert) => isUnconfirmed(alert) || ["countdown", "active",
  * @param {any} alert
  */
 export const isFollowed = (alert) =>
-  isOpen(alert) || Boolean(alert?.silent && alert.closed_by && now() - Date.parse(alert.ended_at) < PROVISIONAL_MS);
+  isOpen(alert) ||
+  Boolean(
+    alert?.silent &&
+      alert.closed_by &&
+      (now() - Date.parse(alert.ended_at) < PROVISIONAL_MS || now() < Date.parse(alert.provisional_until)),
+  );
 
 /** @param {object | null} alert null removes the stored alert. */
 export function storeAlert(alert) {

@@ -280,6 +280,7 @@ class AlertStatus(TypedDict):
     left_out: list[str] | None
     news: int
     closed_by: str | None
+    provisional_until: str | None
     nobody_reached: bool
     recipients: list[Recipient]
 

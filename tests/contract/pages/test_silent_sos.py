@@ -51,8 +51,11 @@ async def test_one_tap_raises_it_and_the_phone_stays_silent(town: Town, phone: P
     await expect_calls(town, phone, True)
     link = town.one(ALARM_LINK, number)
 
-    # Her silence outlasts a contact's all-clear.
-    town.call("resolve_by_link", phone.walker, token=link.partition("#")[2], news=1)
+    # Her silence outlasts a contact's all-clear, and its hour if words have come since.
+    with town.database.transaction():
+        town.one("select api.resolve_by_link(%s, news => 1)", link.partition("#")[2])
+        earlier = "update core.alerts set ended_at = now() - interval '65 min' where user_id = %s"
+        town.database.execute(earlier, [phone.walker.person])
     await expect(page.locator("#help")).to_have_attribute("data-state", "resolved")
     await leave_route(town, phone)
     assert await page.evaluate("signals") == []

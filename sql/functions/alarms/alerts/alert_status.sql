@@ -14,6 +14,11 @@ begin
         inner join core.alerts as a using (alert_id)
         inner join core.contacts as c on a.ended_by = c.contact_id
         where s.alert_id = v_told.alert_id and s.ended_by_role = 'contact'
+    ), 'provisional_until', (
+        select core.provisional_until(a)
+        from core.shown_unsettled_alerts as u
+        inner join core.alerts as a using (alert_id)
+        where u.alert_id = v_told.alert_id
     ), 'nobody_reached', exists (
         select from core.shown_open_alerts as o
         where o.alert_id = v_told.alert_id and not o.is_drill and core.has_reached_nobody(p_user_id)

@@ -7,6 +7,7 @@ declare
         := core.apply_alert_event(core.lock_alert(p_alert_id), 'reopened', 'contact', p_content);
 begin
     perform core.copy_contacts(array[p_alert_id], v_alert.user_id, null) where not v_alert.holds_contacts;
+    perform core.forget_helpers(p_alert_id);
     return v_alert;
 end
 $$;

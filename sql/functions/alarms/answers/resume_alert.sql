@@ -21,10 +21,8 @@ begin
         if not found then
             return false;
         end if;
+        perform core.forget_helpers(p_alert_id);
     end if;
-    -- Her app must no longer name a helper.
-    update core.alert_deliveries as d set state = 'delivered', acknowledged_at = null
-    where d.alert_id = p_alert_id and d.state = 'acknowledged';
     perform core.add_inbox_entries(v_entries || core.send_owed(v_alert));
     return true;
 end
