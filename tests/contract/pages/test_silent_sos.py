@@ -22,6 +22,10 @@ from tests.support.waiting import eventually
 
 SILENT = "Silent SOS"
 REPLY = "select tasks.note_reply('twilio', %s, %s)"
+CLOSE_EARLIER = """
+update core.alerts set raised_at = now() - interval '70 min', ended_at = now() - interval '65 min'
+where user_id = %s
+"""
 CALLS = """
 select coalesce(array_agg(e.content -> 'silent' = 'true' order by e.number), '{}')
 from core.alert_events as e inner join core.alerts as a using (alert_id)
@@ -54,8 +58,7 @@ async def test_one_tap_raises_it_and_the_phone_stays_silent(town: Town, phone: P
     # Her silence outlasts a contact's all-clear, and its hour if words have come since.
     with town.database.transaction():
         town.one("select api.resolve_by_link(%s, news => 1)", link.partition("#")[2])
-        earlier = "update core.alerts set ended_at = now() - interval '65 min' where user_id = %s"
-        town.database.execute(earlier, [phone.walker.person])
+        town.database.execute(CLOSE_EARLIER, [phone.walker.person])
     await expect(page.locator("#help")).to_have_attribute("data-state", "resolved")
     await leave_route(town, phone)
     assert await page.evaluate("signals") == []
