@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Generic, TypeVar
 
 from api.database.gate import Gate
-from api.database.servers import Servers
+from api.database.outages import PATIENCE
 from api.shared.errors import RequestError, unavailable
 from api.shared.metrics import GROUP_SECONDS, GROUP_SIZES
 
@@ -26,9 +26,6 @@ _LINGER = 0.01
 # third did not improve throughput.
 _IN_FLIGHT = 2
 _MOST_WAITING = 4096  # the maximum number of queued writes; further writes get 503
-# A write gets 503 after this many seconds in the queue. Time during which there is no primary
-# database server is not counted.
-_WAIT = 2.0
 
 Item = TypeVar("Item")
 Answer = TypeVar("Answer")
@@ -44,14 +41,11 @@ class _Write(Generic[Item, Answer]):
 class Batches(Generic[Item, Answer]):
     """Collects writes and passes them to `store` in batches."""
 
-    def __init__(
-        self, servers: Servers, store: Callable[[list[Item]], Awaitable[Sequence[Answer]]]
-    ) -> None:
+    def __init__(self, store: Callable[[list[Item]], Awaitable[Sequence[Answer]]]) -> None:
         """`store` writes a batch of items to the database, and returns one result for each item.
 
         If it raises, every write in the batch fails.
         """
-        self._servers = servers
         self._store = store
         self._waiting: deque[_Write[Item, Answer]] = deque()
         self._storing: set[asyncio.Task[None]] = set()
@@ -75,7 +69,7 @@ class Batches(Generic[Item, Answer]):
         self._waiting.append(write)
         self._send()
         if self._waiting and self._clock is None:
-            self._clock = loop.call_later(_WAIT, self._refuse_late)
+            self._clock = loop.call_later(PATIENCE, self._refuse_late)
         return await write.answer
 
     async def close(self) -> None:
@@ -139,7 +133,7 @@ class Batches(Generic[Item, Answer]):
         """
         self._clock = None
         while self._waiting:
-            left = self._servers.until(self._waiting[0].since, _WAIT) - time.monotonic()
+            left = self._waiting[0].since + PATIENCE - time.monotonic()
             if left > 0:
                 self._clock = asyncio.get_running_loop().call_later(left, self._refuse_late)
                 break

@@ -13,8 +13,7 @@ _LONGEST = 0.2
 # This many uploads go on at once if they arrive within these seconds. Such a burst usually comes
 # from clients that each wait for their response, so no more uploads would follow.
 _BURSTS = {8: 0.004, 32: 0.025}
-# Two nginx workers admit 128 uploads at a time, so a group can gather while another is stored.
-_ENOUGH = 48
+_ENOUGH = 48  # A group of this size goes on at once, and the next gathers while it is stored.
 
 
 class Gate:

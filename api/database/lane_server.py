@@ -5,10 +5,10 @@ from typing import Any
 
 import asyncpg
 
-from api.database import logins
-from api.database.monitor import UNREACHABLE
+from api.database.monitor import CONNECT_TIMEOUT, UNREACHABLE
 from api.database.server import Server
 from api.shared.alarm_lane import raise_backend_priority
+from api.shared.timeouts import timeout_without_lag
 from common.system.rehearsals import PAUSE_S, RECONNECT_S, TIMEOUT_S, Rehearsals
 
 _REHEARSE = "select core.rehearse_sos()"
@@ -31,7 +31,7 @@ class LaneServer(Server):
     async def _open(self, is_priority: bool) -> asyncpg.Connection:
         connection = await super()._open(is_priority)
         if not self._is_pooled:
-            await raise_backend_priority(connection, logins.CONNECT_TIMEOUT)
+            await raise_backend_priority(connection)
         return connection
 
     async def _tend(self) -> None:
@@ -64,11 +64,15 @@ class LaneServer(Server):
             elif self._rehearsals.is_due(connection):
                 idle.remove(connection)
                 return connection
-        return self._adopt(await self._open(True)) if len(self._opened) < self._size else None
+        if len(self._opened) >= self._size:
+            return None
+        async with timeout_without_lag(CONNECT_TIMEOUT):
+            return self._adopt(await self._open(True))
 
     async def _rehearse(self, connection: asyncpg.Connection) -> None:
         try:
-            outcome = await connection.fetchval(_REHEARSE, timeout=TIMEOUT_S)
+            async with timeout_without_lag(TIMEOUT_S):
+                outcome = await connection.fetchval(_REHEARSE)
         except asyncpg.PostgresError as error:
             outcome = f"SQLSTATE {error.sqlstate}"
         # After a timeout the statement may still be running, and no call must wait behind it.

@@ -1,5 +1,5 @@
 """Queues ("lanes") of requests that wait for a connection to one database server. Calls about
-alerts and sessions go first.
+alerts and sessions go first, then other writes, so that a check-in never waits behind reads.
 """
 
 import asyncio
@@ -13,7 +13,7 @@ from api.shared.metrics import POOL_WAITS
 
 RESERVED = 8
 """One in this many connections, and at least one, is reserved for priority calls."""
-PATIENCE = 2.0
+PATIENCE = 5.0
 """Seconds an ordinary call waits for a connection before it is refused."""
 PRIORITY_PATIENCE = 8.0
 """Seconds a priority call waits. It is longer, because a refused SOS loses its place in the queue.
@@ -25,7 +25,7 @@ LONGEST = 64
 
 Further calls are refused at once, because they would time out before they got a connection.
 """
-_PRIORITY, _OTHERS = range(2)
+_PRIORITY, _WRITES, _READS = range(3)
 
 
 class Lanes:
@@ -41,7 +41,7 @@ class Lanes:
         # The number of connections that ordinary calls may still take.
         self._ordinary = ordinary or size - max(1, size // RESERVED)
         self._longest = size * LONGEST
-        self._waiting: list[deque[asyncio.Future[None]]] = [deque(), deque()]
+        self._waiting: list[deque[asyncio.Future[None]]] = [deque(), deque(), deque()]
         self._began: dict[asyncio.Future[None], float] = {}
 
     @property
@@ -51,8 +51,8 @@ class Lanes:
 
     @property
     def delay_s(self) -> float:
-        """How long the first call in the ordinary lane has been waiting, or 0."""
-        lane = self._waiting[_OTHERS]
+        """How long the first read in its lane has been waiting, or 0."""
+        lane = self._waiting[_READS]
         return time.monotonic() - self._began[lane[0]] if lane else 0.0
 
     def enter(self, is_priority: bool) -> bool:
@@ -66,13 +66,13 @@ class Lanes:
             self._ordinary -= 1
         return True
 
-    async def wait(self, is_priority: bool) -> None:
+    async def wait(self, is_priority: bool, is_read: bool = False) -> None:
         """Wait for a connection after `enter` has failed. Raises 503 if that takes too long.
 
         This is separate from `enter` so that only waiting calls need a timer, which costs 5 % of a
         call's CPU.
         """
-        lane = self._waiting[_PRIORITY if is_priority else _OTHERS]
+        lane = self._waiting[_PRIORITY if is_priority else _READS if is_read else _WRITES]
         if len(lane) >= self._longest:
             raise unavailable(
                 "Too many calls are waiting for the database. Retry later.", "PGRST003"
@@ -105,7 +105,7 @@ class Lanes:
         for rank, lane in enumerate(self._waiting):
             while lane and lane[0].done():  # Skip calls that have just been cancelled.
                 lane.popleft()
-            if lane and self.enter(rank != _OTHERS):
+            if lane and self.enter(rank == _PRIORITY):
                 lane.popleft().set_result(None)
                 return
 

@@ -11,8 +11,6 @@ from common.settings import Settings, environment_file, sessions
 
 APPLICATION = "saferoute_api"
 """The name of our sessions in pg_stat_activity and in the server's log."""
-CONNECT_TIMEOUT = 2.0
-"""The timeout for opening a connection, in seconds."""
 FIRST = "_first"
 """The suffix that is added to the database name for priority calls, so that the pooler (PgBouncer)
 serves them from a separate pool.
@@ -45,7 +43,6 @@ def direct(settings: Settings, address: tuple[str, int]) -> dict[str, Any]:
         "user": "authenticator",
         "password": password.get_secret_value() if password else None,
         "database": settings.database,
-        "timeout": CONNECT_TIMEOUT,
         "ssl": tls.for_database(settings),
         "server_settings": {"application_name": APPLICATION, **sessions.API},
     }

@@ -18,7 +18,8 @@ from typing import Any
 import asyncpg
 
 from api.database.consistency import Position
-from api.database.logins import CONNECT_TIMEOUT, connect
+from api.database.logins import connect
+from api.shared.timeouts import timeout_without_lag
 
 CHANNEL = "saferoute_catalogue"
 """The LISTEN/NOTIFY channel on which the database announces changes to what the API caches, such as
@@ -35,11 +36,13 @@ UNREACHABLE = (
 asyncpg raises InternalClientError if the server has ended the session but TLS has not closed it
 yet.
 """
-_POLL_TIMEOUT = {True: 1.0, False: 2.0}
-"""The timeout of a poll in seconds, keyed by whether the server is a standby.
+CONNECT_TIMEOUT = 2.0
+"""Seconds for opening a connection to a server that is not known to be the primary."""
+STANDBY_TIMEOUT, PRIMARY_TIMEOUT = 1.0, 4.0
+"""Seconds of silence after which a server counts as gone.
 
-The primary gets longer, because giving up on it costs more: reads can move to another server, but
-writes cannot.
+The primary gets longer, because reads can move to another server, but writes cannot. A newly
+promoted server is used at once, even if the old primary has not yet timed out.
 """
 _READ_TIMEOUT = 0.5
 _REPLAY_WAIT = 0.05  # seconds that a read waits for a standby to replay up to a position
@@ -128,9 +131,10 @@ class Monitor:
 
         Raises one of UNREACHABLE.
         """
-        before = self._seen
-        patience = CONNECT_TIMEOUT if before is None else _POLL_TIMEOUT[before.is_standby]
-        async with asyncio.timeout(patience), self._turn:
+        patience = CONNECT_TIMEOUT
+        if self._seen is not None:
+            patience = STANDBY_TIMEOUT if self._seen.is_standby else PRIMARY_TIMEOUT
+        async with timeout_without_lag(patience), self._turn:
             connection = self._connection
             if connection is None or connection.is_closed():
                 self.place, self._listens = None, False
@@ -157,7 +161,7 @@ class Monitor:
         made.
         """
         try:
-            if await connection.fetchval(_IDENTITY, timeout=CONNECT_TIMEOUT) == self._identity:
+            if await connection.fetchval(_IDENTITY) == self._identity:
                 return
             if not self._has_warned:
                 self._has_warned = True

@@ -12,7 +12,7 @@ import asyncpg
 from api.database import logins
 from api.database.consistency import Position
 from api.database.lanes import Lanes
-from api.database.monitor import UNREACHABLE, Monitor
+from api.database.monitor import CONNECT_TIMEOUT, PRIMARY_TIMEOUT, UNREACHABLE, Monitor
 from api.database.states import (
     NotOnStandbysError,
     ReadCancelledError,
@@ -21,6 +21,7 @@ from api.database.states import (
     State,
 )
 from api.shared.errors import unavailable
+from api.shared.timeouts import timeout_without_lag
 from common.security import tls
 from common.settings import Settings
 
@@ -125,10 +126,8 @@ class Server:
         except UNREACHABLE as error:
             self._monitor.cut()
             self._mark_gone()
-            # If the poll timed out, abort the running calls, which a frozen or cut-off server would
-            # never answer. A primary gets a second chance: its calls are aborted only if the next
-            # poll times out too, because an aborted write may give its caller a 503.
-            if isinstance(error, TimeoutError) and before != "primary":
+            # Abort the running calls, which a frozen or cut-off server would never answer.
+            if isinstance(error, TimeoutError):
                 for connection in self._opened:
                     connection.terminate()
             self._log_if_refused(error)
@@ -203,7 +202,12 @@ class Server:
         return True
 
     async def run(
-        self, statement: str, arguments: Sequence[Any], timeout: float, is_priority: bool
+        self,
+        statement: str,
+        arguments: Sequence[Any],
+        timeout: float,
+        is_priority: bool,
+        is_read: bool = False,
     ) -> list[asyncpg.Record]:
         """Run a statement and return its rows. Each connection prepares it on first use.
 
@@ -212,7 +216,7 @@ class Server:
         self.busy += 1
         try:
             if not self.lanes.enter(is_priority):
-                await self.lanes.wait(is_priority)
+                await self.lanes.wait(is_priority, is_read)
             connection = self._take_idle(is_priority) or await self._connect(is_priority)
             return await self._fetch(connection, statement, arguments, timeout, is_priority)
         finally:
@@ -243,8 +247,10 @@ class Server:
         return connection
 
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:
+        patience = PRIMARY_TIMEOUT if self.state == "primary" else CONNECT_TIMEOUT
         try:
-            return self._adopt(await self._open(is_priority))
+            async with timeout_without_lag(patience):
+                return self._adopt(await self._open(is_priority))
         except UNREACHABLE as error:
             self.lanes.leave(is_priority)
             self._nudged.set()
@@ -368,9 +374,7 @@ class Server:
                 self._drop(connection)
 
     def _mark_gone(self, state: Literal["gone", "full"] = "gone") -> None:
-        """Stop using the server. Idle connections are closed now, and busy connections are closed
-        when their call ends.
-        """
+        """Stop using the server. Idle connections close now, and busy ones after their call."""
         if self.state != state:
             self.state, self.lag_s = state, 0.0
             self._nudged.set()
@@ -390,8 +394,5 @@ class Server:
         self._moved()
 
     def is_no_primary(self) -> None:
-        """Stop using this server because it rejected a write, which shows it is not the primary.
-
-        The next poll finds its actual role.
-        """
+        """Stop using this server, which has rejected a write. The next poll finds its role."""
         self._mark_gone()

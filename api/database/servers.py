@@ -58,7 +58,6 @@ class Servers:
         self._others: list[Server] = []  # standbys that lag too much
         self._turn = count()
         self._outages = Outages(settings.connections_per_process)
-        self._primary_since = time.monotonic()
         self._watching: list[asyncio.Task[None]] = []
 
     async def open(self) -> None:
@@ -121,7 +120,7 @@ class Servers:
             if refusal is not None and self._primary not in (None, server):
                 continue
             try:
-                rows = await server.run(statement, arguments, timeout, is_priority)
+                rows = await server.run(statement, arguments, timeout, is_priority, is_read=True)
             except ServerGoneError:
                 timeout = max(until - time.monotonic(), _LEAST_TIMEOUT)
                 continue
@@ -199,17 +198,6 @@ class Servers:
                 break
             timeout = min(timeout, began + LATEST - time.monotonic())
         raise unavailable("Cannot reach the primary database server. Retry shortly.")
-
-    def until(self, asked_at: float, seconds: float) -> float:
-        """Return the monotonic time at which a write that was queued at `asked_at` times out.
-
-        While there is no primary, the deadline is PATIENCE seconds after `asked_at`, as in `write`.
-        Otherwise it is `seconds` after `asked_at`, or `seconds` after the primary returned if that
-        was later.
-        """
-        if self._primary is None:
-            return asked_at + PATIENCE
-        return max(asked_at, self._primary_since) + seconds
 
     async def position(self) -> Position | None:
         """Return a WAL position that includes all commits so far, or None if the primary is lost.
@@ -301,8 +289,6 @@ class Servers:
         had_primary, self._primary = self._primary is not None, primary
         if primary is not None:
             self._history.add(primary.seen_at, primary.position)
-            if not had_primary:
-                self._primary_since = time.monotonic()
             self._outages.wake(primary.seen_at)
         elif had_primary:
             for server in self._all:

@@ -26,7 +26,7 @@ def text(answer: str, role: str) -> str:
 
 async def _query_catalogue(role: str) -> str:
     known = settings()
-    connection = await asyncpg.connect(**logins.direct(known, known.hosts[0]))
+    connection = await asyncpg.connect(**logins.direct(known, known.hosts[0]), timeout=2)
     try:
         answer: str = await connection.fetchval(QUERY, SCHEMA, role)
         return answer

@@ -33,7 +33,7 @@ class GroupCommit:
     def __init__(self, servers: Servers, publications: Publications) -> None:
         self._servers = servers
         self._publications = publications
-        self._batches = Batches(servers, self._store)
+        self._batches = Batches(self._store)
         self.gate = self._batches.gate
 
     @staticmethod

@@ -21,6 +21,7 @@ from api.callers.overload import NEVER_SHED, SHED
 from api.database.consistency import Position
 from api.database.servers import Servers
 from api.shared.errors import OverloadedError
+from api.shared.timeouts import timeout_without_lag
 from common.graphs.limits import LONGEST_REQUEST
 
 _STATEMENTS = {
@@ -241,11 +242,11 @@ class _Connection(asyncio.Protocol):
 
     async def ping(self) -> bool:
         """Return whether the engine answers a health check. If not, abort the connection."""
-        timeout = self._loop.call_later(_PING_TIMEOUT, self.abort)
-        try:
-            return await self.ask(_PING) == _PING
-        finally:
-            timeout.cancel()
+        with contextlib.suppress(TimeoutError):
+            async with timeout_without_lag(_PING_TIMEOUT):
+                return await self.ask(_PING) == _PING
+        self.abort()
+        return False
 
     async def ping_until_lost(self) -> None:
         """Return when the engine has disconnected or is frozen."""

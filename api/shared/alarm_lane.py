@@ -51,11 +51,11 @@ def raise_own_priority() -> None:
         )
 
 
-async def raise_backend_priority(connection: asyncpg.Connection, timeout: float) -> None:
+async def raise_backend_priority(connection: asyncpg.Connection) -> None:
     """Give the connection's backend the lane's priority, if it is local and we are allowed to."""
     pid = connection.get_server_pid()
     try:
-        host, port = await connection.fetchrow(_OUR_SOCKET, timeout=timeout)
+        host, port = await connection.fetchrow(_OUR_SOCKET)
     except BaseException:
         connection.terminate()
         raise

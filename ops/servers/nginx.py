@@ -93,9 +93,9 @@ class Gateway:
     """The maximum number of concurrent requests for each client address and each API key."""
     watchers: int = 1000
     """The maximum number of open WebSockets and event streams for each client address."""
-    uploads: int = 64
+    uploads: int = 256
     """The maximum number of concurrent `record_points` calls that one nginx worker sends to one API
-    process. It must be at least 4.
+    process. It must be at least 4, and should hold the uploads of a stall of some seconds.
     """
 
     @property

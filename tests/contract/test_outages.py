@@ -1,12 +1,11 @@
 """Tests in-flight and new API requests while the primary or the standby is unavailable."""
 
 import re
-import signal
 import time
 import uuid
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -95,6 +94,20 @@ def superuser(pair: Pair, server: Server) -> Iterator[psycopg.Connection]:
 def processes(server: Server) -> list[psutil.Process]:
     postmaster = psutil.Process(int((server.data / "postmaster.pid").read_text().split()[0]))
     return [postmaster, *postmaster.children(recursive=True)]
+
+
+@contextmanager
+def frozen(*stopped: psutil.Process) -> Iterator[None]:
+    """Stop these processes for the block. Their connections stay open, but never respond."""
+    try:
+        for process in stopped:
+            with suppress(psutil.NoSuchProcess):
+                process.suspend()
+        yield
+    finally:
+        for process in stopped:
+            with suppress(psutil.NoSuchProcess):
+                process.resume()
 
 
 def timed(future: Callable[[], Any]) -> float:
@@ -276,20 +289,45 @@ def test_reads_move_to_the_primary_if_the_standby_stops_responding(lasting_pair:
     """
     pair = lasting_pair
     eventually(pair.reads_on_standby)
-    stopped: list[psutil.Process] = []
-    with callers(pair) as people:
-        try:
-            for process in processes(pair.standby):
-                process.send_signal(signal.SIGSTOP)
-                stopped.append(process)
-            answers = [people.post("where_read", {}) for _ in range(20)]
-            # The reads should move to the primary within seconds: the health check starts within
-            # half a second, and times out after one more.
-            took = timed(lambda: [answer.result() for answer in answers])
-            assert {answer.result().json()["is_standby"] for answer in answers} == {False}
-            assert took < 4
-            assert timed(lambda: pair.write().raise_for_status()) < 1
-        finally:
-            for process in stopped:
-                process.send_signal(signal.SIGCONT)
+    with callers(pair) as people, frozen(*processes(pair.standby)):
+        answers = [people.post("where_read", {}) for _ in range(20)]
+        # The reads should move to the primary within seconds: the health check starts within
+        # half a second, and times out after one more.
+        took = timed(lambda: [answer.result() for answer in answers])
+        assert {answer.result().json()["is_standby"] for answer in answers} == {False}
+        assert took < 4
+        assert timed(lambda: pair.write().raise_for_status()) < 1
     eventually(pair.reads_on_standby)
+
+
+def test_calls_wait_out_a_short_stall_of_all_servers(pair: Pair) -> None:
+    """The pools are still empty, so the stall also delays the opening of connections."""
+    with callers(pair) as people:
+        with frozen(*processes(pair.primary), *processes(pair.standby)):
+            answers = [people.post(name, {}) for name in ("where_read", "where_written") * 30]
+            time.sleep(2.8)
+        assert {answer.result().status_code for answer in answers} == {200}
+
+
+def test_a_write_to_a_frozen_primary_is_given_up_before_its_statement_timeout(
+    lasting_pair: Pair,
+) -> None:
+    pair = lasting_pair
+    pair.write().raise_for_status()
+    with frozen(*processes(pair.primary)):
+        assert_error(pair.write(), 503, "PGRST000")
+    eventually(lambda: pair.write().is_success)
+
+
+def test_a_process_keeps_its_connections_after_a_pause_of_its_own(lasting_pair: Pair) -> None:
+    pair = lasting_pair
+    sessions = "select array_agg(pid) from pg_stat_activity where usename = 'authenticator'"
+    eventually(lambda: pair.write().is_success)
+    before = pair.ask(pair.primary, sessions)
+    with frozen(*processes(pair.primary)):
+        time.sleep(1)  # A poll is now waiting for its answer.
+        with frozen(psutil.Process(pair.api.process.pid)):
+            time.sleep(5)
+        time.sleep(0.2)  # The overdue timers fire before the answer arrives.
+    assert pair.write().is_success
+    assert set(before) <= set(pair.ask(pair.primary, sessions))

@@ -121,7 +121,7 @@ def test_waiting_uploads_leave_connections_for_alarms_and_other_writes(site: Sit
         others += [site.call(walks[0], "raise_sos"), site.track(message | {"alarm": "sos"})]
         site.await_commits(POOL // 2 + 3)
     assert [answer.result().status_code for answer in others] == [200] * 3
-    # An upload that has queued for 2 s is refused, and its client sends it again.
+    # An upload that has queued for 5 s is refused, and its client sends it again.
     assert {answer.result().status_code for answer in uploads} <= {200, 503}
 
 

@@ -67,7 +67,7 @@ class Reports:
         self._servers = servers
         self._dispatcher = dispatcher
         self._publications = publications
-        self._batches = Batches(servers, self._store)
+        self._batches = Batches(self._store)
         self.gate = self._batches.gate
 
     async def record(self, digest: bytes, report: Report, trace: Trace) -> Receipt:

@@ -31,8 +31,7 @@ def store():
 
 @pytest.fixture
 def writes(store):
-    servers = SimpleNamespace(until=lambda since, seconds: since + seconds)
-    return batches.Batches(servers, store)
+    return batches.Batches(store)
 
 
 @pytest.fixture

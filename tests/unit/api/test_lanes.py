@@ -44,6 +44,19 @@ async def test_priority_calls_go_first_and_others_in_order_of_arrival() -> None:
     assert queue.waiting == 0
 
 
+async def test_a_write_goes_before_waiting_reads_even_if_their_queue_is_full() -> None:
+    queue = Lanes(2)
+    fill(queue, 1)
+    reads = [asyncio.create_task(queue.wait(False, is_read=True)) for _ in range(128)]
+    check_in = await waits(queue)
+    queue.leave(False)
+    await check_in
+    assert not any(read.done() for read in reads)
+    for read in reads:
+        queue.leave(False)
+        await read
+
+
 async def test_a_waiting_call_times_out_with_503(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(lanes, "PATIENCE", 0.01)
     queue = Lanes(2)

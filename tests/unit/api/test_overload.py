@@ -12,10 +12,9 @@ from api.shared.errors import RequestError
 CLASSES = ("routes", "tiles", "reads", "ingest", "trackers", "writes", "sign_in", "sos")
 
 
-def lagging(overload, lag_s, seconds, start=None):
-    start = time.monotonic() if start is None else start
-    for tenth in range(1, round(10 * seconds) + 1):
-        overload.observe(lag_s, start + tenth / 10)
+def lagging(overload, lag_s, samples=21):
+    for _ in range(samples):
+        overload.observe(lag_s, time.monotonic())
     return overload
 
 
@@ -32,47 +31,40 @@ def refused(overload, function=""):
 
 
 @pytest.mark.parametrize(
-    ("lag_s", "expected"),
+    ("lag_s", "wait_s", "expected"),
     [
-        (0.0, []),
-        (0.02, ["routes", "tiles"]),
-        (0.04, ["routes", "tiles", "reads"]),
-        (30, ["routes", "tiles", "reads", "ingest", "trackers"]),
+        (0.02, 2.2, []),
+        (0.12, 0, ["routes", "tiles"]),
+        (0.17, 0, ["routes", "tiles", "reads"]),
+        (30, 0, ["routes", "tiles", "reads", "ingest", "trackers"]),
+        (0, 3, ["routes", "tiles"]),
+        (0, 30, ["routes", "tiles", "reads"]),
     ],
 )
-def test_searches_are_shed_first_positions_last_and_sos_never(lag_s, expected):
-    overload = lagging(Overload(lambda: 0), 0.3, seconds=2)
-    assert refused(lagging(overload, lag_s, seconds=2)) == expected
-
-
-def test_a_queue_for_the_database_causes_reads_to_be_shed_but_not_positions():
-    overload = lagging(Overload(lambda: 1.5), 0, seconds=2)
-    assert refused(overload) == ["routes", "tiles", "reads"]
+def test_searches_are_shed_first_positions_last_and_sos_never(lag_s, wait_s, expected):
+    assert refused(lagging(Overload(lambda: wait_s), lag_s)) == expected
 
 
 def test_requests_to_help_nearby_are_never_shed():
-    assert refused(lagging(Overload(lambda: 1.5), 0, seconds=2), "help_nearby") == []
+    assert refused(lagging(Overload(lambda: 30), 30), "help_nearby") == []
 
 
-def test_a_short_burst_of_load_sheds_no_requests():
-    assert refused(lagging(Overload(lambda: 0), 0.3, seconds=0.8)) == []
+def test_a_lag_that_does_not_last_sheds_nothing():
+    assert refused(lagging(Overload(lambda: 0), 20, samples=10)) == []
 
 
-def test_shedding_starts_after_a_second_even_if_few_samples_were_taken():
-    overload, now = Overload(lambda: 0), time.monotonic()
-    for seconds in (0.6, 1.2, 1.8):
-        overload.observe(0.5, now + seconds)
-    assert "routes" in refused(overload)
+def test_shedding_stops_as_soon_as_the_delay_has_passed():
+    wait_s = 30
+    overload = lagging(Overload(lambda: wait_s), 30)
+    assert "ingest" in refused(overload)
+    wait_s = 1
+    assert refused(lagging(overload, 0.03, samples=1)) == []
 
 
-def test_a_single_long_stall_sheds_nothing():
-    overload, now = Overload(lambda: 0), time.monotonic()
-    overload.observe(20, now + 20)
-    assert refused(overload) == []
-    assert refused(lagging(overload, 0, seconds=0.1, start=now + 20)) == []
-
-
-def test_small_delays_are_tolerated_again_after_the_overload():
-    overload = lagging(Overload(lambda: 0), 0.3, seconds=2)
-    lagging(overload, 0, seconds=8)
-    assert refused(lagging(overload, 0.05, seconds=2)) == []
+def test_an_overload_is_logged_once_when_it_begins_and_once_when_it_ends(caplog):
+    overload = Overload(lambda: 30)
+    with caplog.at_level("INFO", "saferoute.api"):
+        for seconds in (0, 1, 6):
+            refused(overload)
+            overload.observe(0, time.monotonic() + seconds)
+    assert [line.split()[0] for line in caplog.messages] == ["[overload.began]", "[overload.ended]"]

@@ -21,7 +21,6 @@ class Primary:
     def __init__(self) -> None:
         self.statements: list[list[str]] = []
         self.running: list[asyncio.Future[Any]] = []
-        self.does_time_pass = False
 
     async def write(
         self, _text: str, arguments: Sequence[Any], _timeout: float, **kind: bool
@@ -34,9 +33,6 @@ class Primary:
         self.running.append(asyncio.get_running_loop().create_future())
         # If a test forgets to answer, its calls fail instead of hanging.
         return await asyncio.wait_for(self.running[-1], 5)
-
-    def until(self, asked_at: float, seconds: float) -> float:
-        return asked_at + seconds if self.does_time_pass else float("inf")
 
     def answer(self, number: int, error: Exception | None = None) -> None:
         if error:
@@ -147,8 +143,7 @@ async def test_a_full_queue_refuses_with_503(
 async def test_a_waiting_call_times_out(
     collector: GroupCommit, primary: Primary, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(batches, "_WAIT", 0.01)
-    primary.does_time_pass = True
+    monkeypatch.setattr(batches, "PATIENCE", 0.01)
     await fill(collector)
     with pytest.raises(RequestError) as refused:
         await collector.record(CALLER, "c", 10)
