@@ -33,6 +33,11 @@ _CATALOGUE_TIMEOUT = 5.0
 # The minimum timeout, in seconds, of a retry on another server, even if the first attempt used up
 # all the time.
 _LEAST_TIMEOUT = 1.0
+_GATE = "with gate as (select from core.endpoints) "
+"""Makes a statement wait for a migration before it looks up its function or locks any table.
+
+PostgreSQL locks what an unused WITH query names, but neither runs it nor checks privileges on it.
+"""
 _ON_PRIMARY, _ON_STANDBY = READS.labels("primary"), READS.labels("standby")
 
 was_read_on_standby = ContextVar("was_read_on_standby", default=False)
@@ -111,7 +116,7 @@ class Servers:
 
         Raises RequestError (503) if no server can run the statement, and asyncpg.PostgresError if
         the statement fails. The statement must not leave a transaction open or a setting changed,
-        because connections are not reset before they are reused.
+        because connections are not reset before they are reused. It must not begin with WITH.
         """
         until = time.monotonic() + timeout
         refusal: Exception | None = None
@@ -120,7 +125,9 @@ class Servers:
             if refusal is not None and self._primary not in (None, server):
                 continue
             try:
-                rows = await server.run(statement, arguments, timeout, is_priority, is_read=True)
+                rows = await server.run(
+                    _GATE + statement, arguments, timeout, is_priority, is_read=True
+                )
             except ServerGoneError:
                 timeout = max(until - time.monotonic(), _LEAST_TIMEOUT)
                 continue
@@ -179,7 +186,7 @@ class Servers:
             if primary is not None:
                 try:
                     async with primary.uploads.turn() if is_upload else contextlib.nullcontext():
-                        return await primary.run(statement, arguments, timeout, is_priority)
+                        return await primary.run(_GATE + statement, arguments, timeout, is_priority)
                 except ServerGoneError:
                     runs += 1
                 except asyncpg.DeadlockDetectedError:

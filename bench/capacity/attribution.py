@@ -23,7 +23,9 @@ select query, calls, total_exec_time / 1000 from pg_stat_statements
 where case when toplevel then query !~ 'core\.call(_once)?\(|read_with_poll|wait_for_task'
     else query ~ '/\*action=' end
 """
-_FUNCTION = re.compile(r"\b(?:api|auth|live|ops|pgmq|routing|tasks|tiles|core)\.\w+")
+_FUNCTION = re.compile(
+    r"\b(?:api|auth|live|ops|pgmq|routing|tasks|tiles|core)\.(?!endpoints|gate)\w+"
+)
 _SHOWN = 60
 
 

@@ -40,7 +40,7 @@ def test_a_request_produces_a_span_with_child_spans_for_its_sql(
     assert f"00-{TRACE}-{request.span_id.hex()}-01" in told.json()
     [statement] = [span for span in spans if span.parent_span_id == request.span_id]
     assert (statement.name, statement.kind) == ("postgresql read", Span.SPAN_KIND_CLIENT)
-    assert str(attributes(statement)["db.query.text"]).startswith("select * from core.call")
+    assert "select * from core.call" in str(attributes(statement)["db.query.text"])
     assert by_name["GET /rpc/fail_with"].status.code == 2
     assert by_name["GET /rpc/{function}"].status.code == 0
     for secret in ("447700900461", "7.4205191"):

@@ -14,6 +14,7 @@ import httpx
 import psycopg
 import pytest
 
+from ops.database.schema import locks
 from tests.support.pair import serve_pair, set_standbys, waiting_for
 from tests.support.postgres import Primary
 from tests.support.serving import bearer
@@ -157,3 +158,20 @@ def test_an_sos_does_not_wait_for_an_upload_of_its_own_position(site: Site, code
     assert [answer.result().status_code for answer in answers] == [200, 200]
     kept = "select from core.alert_positions where alert_id = %s"
     assert site.database.execute(kept, [first]).rowcount == 1
+
+
+@pytest.mark.parametrize("way", ["in a group", "by a tracker"])
+def test_an_upload_waits_for_a_migration_before_it_holds_a_table(site: Site, way: str) -> None:
+    walk = site.walk()
+    message = site.tracker(walk)
+    waiting = """
+    select array_agg(relation::regclass::text) from pg_locks where relation is not null
+    group by pid having not bool_and(granted)
+    """
+    with site.database.transaction():
+        locks.take(site.database, [])
+        answer = site.track(message) if way == "by a tracker" else site.upload(walk)
+        eventually(lambda: answer.done() or site.database.execute(waiting).rowcount)
+        assert not answer.done()
+        assert {tuple(held) for (held,) in site.database.execute(waiting)} == {("core.endpoints",)}
+    assert answer.result().status_code == 200
