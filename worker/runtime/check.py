@@ -7,9 +7,10 @@ from worker.runtime.command import saferoute
 
 Finding = dict[str, str]
 _KEEP_S = 3600
-_SLOW = frozenset(
-    {"schema", "own changes", "backups", "retention", "crime data", "maps", "emergency", "pages"}
-)
+_SLOW = {
+    *("schema", "own changes", "server log", "backups", "retention"),
+    *("crime data", "maps", "emergency", "pages"),
+}
 """These subjects change rarely, and together take seconds of CPU, partly in PostgreSQL."""
 
 
@@ -18,16 +19,17 @@ class Check:
 
     def __init__(self) -> None:
         """Begin without findings, so that the first run is complete."""
+        self._sound: set[str] = set()
         self._kept: list[Finding] = []
         self._kept_until = 0.0
 
     def run(self, timeout_s: float) -> list[Finding]:
         """Return the findings. Raises OSError, ValueError or subprocess.TimeoutExpired."""
         if time.monotonic() >= self._kept_until:
-            self._kept, self._kept_until = [], time.monotonic() + _KEEP_S
-        skipped = {f"--skip={each['subject']}" for each in self._kept}
+            self._sound, self._kept, self._kept_until = set(), [], time.monotonic() + _KEEP_S
+        skipped = [f"--skip={subject}" for subject in self._sound]
         printed = saferoute("check", "--json", *skipped, timeout_s=timeout_s).stdout
         found: list[Finding] = json.loads(printed) + self._kept
-        sound = _SLOW - {each["subject"] for each in found if each["level"] == "problem"}
-        self._kept = [each for each in found if each["subject"] in sound]
+        self._sound = _SLOW - {each["subject"] for each in found if each["level"] == "problem"}
+        self._kept = [each for each in found if each["subject"] in self._sound]
         return found

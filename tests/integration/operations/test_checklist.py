@@ -124,8 +124,10 @@ def test_monitoring_repeats_a_slow_check_only_if_it_is_old_or_found_a_problem(
     own_db: psycopg.Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
-    for name, value in (environment | {"SAFEROUTE_ENV_FILE": "/dev/null"}).items():
-        monkeypatch.setenv(name, value)
+    # A worker's subprocess has a low priority, and would take minutes beside other tests.
+    monkeypatch.setattr(
+        "worker.runtime.check.saferoute", lambda *words, **_: saferoute_here(*words, **environment)
+    )
     own_db.autocommit = True
     check = Check()
 
