@@ -9,8 +9,8 @@ from typing import Annotated
 
 import typer
 
+from ops.database.backups import damage, notes, passphrase, pgbackrest, timelines
 from ops.database.backups import health as backup_health
-from ops.database.backups import notes, passphrase, pgbackrest, timelines
 from ops.database.backups.health import megabytes
 from ops.database.backups.pgbackrest import Backup, BackupError, Repository
 from ops.database.backups.timelines import shown
@@ -87,7 +87,8 @@ def list_backups(as_json: console.AsJson = False) -> None:
 
     It also shows the period that can be restored.
     """
-    archive = timelines.read(pgbackrest.open_repository())
+    repository = pgbackrest.open_repository()
+    archive = timelines.read(repository)
     rows = [
         {
             "backup": each.label,
@@ -96,9 +97,9 @@ def list_backups(as_json: console.AsJson = False) -> None:
             "database": each.database_bytes if as_json else megabytes(each.database_bytes),
             "stored": each.stored_bytes if as_json else megabytes(each.stored_bytes),
             "timeline": each.timeline,
-            "state": "damaged" if each.is_damaged else "whole",
+            "state": "damaged" if each.is_damaged or each not in archive.backups else "whole",
         }
-        for each in archive.backups
+        for each in repository.backups()
     ]
     console.show(rows, as_json)
     if not as_json and archive.backups:
@@ -128,7 +129,7 @@ def verify() -> None:
     repository = pgbackrest.open_repository()
     if mismatch := passphrase.mismatch(repository):
         raise OperatorError(mismatch)
-    report, damaged = repository.verify()
+    report, damaged = damage.verify(repository), damage.known(repository)
     typer.echo(report)
     if damaged:
         typer.echo(f"Damaged, and of no use for a restore: {', '.join(sorted(damaged))}.")
@@ -142,8 +143,8 @@ def verify() -> None:
 
 
 def _is_newest_damaged(repository: Repository) -> bool:
-    """Return whether `verify` has found the newest backup damaged, or one that it builds on."""
-    return any(each.label in repository.damaged() for each in repository.backups()[-1:])
+    """Return whether the newest backup is known to be damaged, or one that it builds on."""
+    return any(each.label in damage.known(repository) for each in repository.backups()[-1:])
 
 
 @app.command()
@@ -154,7 +155,7 @@ def health(as_json: console.AsJson = False) -> None:
     if one is, and 2 if the check itself failed. Red means that some point in time cannot be
     restored, now or soon: there is no backup from the last two days, the backup folder is missing
     or too full for the next full backup, the last backup failed, WAL is not being archived, or some
-    WAL since the newest backup is missing. It reads no file, so it knows of damage from `verify`.
+    WAL since the newest backup is missing. Only `verify` finds damage inside a file.
     """
     found = backup_health.read(pgbackrest.open_repository())
     if as_json:

@@ -84,6 +84,9 @@ def read(repository: Repository) -> Health:
     )
     if missing := missing_folder(repository):
         found.add_problem("red", missing)
+    elif newest is None and repository.backups():
+        found.add_problem("red", "Every backup is damaged or deleted. Run `saferoute backup`.")
+        found.needs_backup = repository.knows_database()
     elif newest is None:
         mount = (
             f"If {repository.folder} should contain backups, check that it is mounted. Otherwise "

@@ -25,11 +25,6 @@ from ops.shared.errors import OperatorError
 STANZA = "saferoute"
 _SEGMENT = re.compile(r"/([0-9A-F]{24})-[0-9a-f]{40}[^/]*$")
 _HISTORY = re.compile(r"/([0-9A-F]{8})\.history[^/]*$")
-_DAMAGED = re.compile(
-    r"/([0-9A-F]{24})-[0-9a-f]{40}|backup: (\S+), status: (?:invalid|manifest missing)"
-)
-_DAMAGE_NOTE = f"archive/{STANZA}/damaged.txt"
-_EXIT_FILE_MISSING = 55
 _EXIT_OTHER_SERVER = 28
 """pgBackRest's exit code if the repository belongs to another server, or to this server before a
 PostgreSQL upgrade.
@@ -57,6 +52,7 @@ class Backup:
     first_segment: str
     stop_lsn: int
     is_damaged: bool
+    builds_on: tuple[str, ...] = ()
 
     @property
     def timeline(self) -> int:
@@ -235,26 +231,6 @@ class Repository:
         """Return the archived WAL segments."""
         return list(self._archived(_SEGMENT))
 
-    def verify(self) -> tuple[str, set[str]]:
-        """Read every file, and return the report and the names of the damaged segments and backups.
-
-        The names are noted in the repository, so that every host knows them without a database.
-        """
-        said = self.run("verify", "--output=text", "--verbose", "--log-level-console=info")
-        names = {segment or label for segment, label in _DAMAGED.findall(said)}
-        if names != self.damaged():
-            self.run("repo-put", "--raw", _DAMAGE_NOTE, stdin="\n".join(sorted(names)))
-        return said[said.rfind(f"stanza: {STANZA}") :].partition("\n20")[0].strip(), names
-
-    def damaged(self) -> set[str]:
-        """Return the names that the last `verify` has noted."""
-        try:
-            return set(self.run("repo-get", "--raw", _DAMAGE_NOTE).split())
-        except BackupError as error:
-            if error.code != _EXIT_FILE_MISSING:
-                raise
-            return set()
-
     def histories(self) -> dict[int, tuple[datetime, str]]:
         """Map each timeline number to the time its history file was archived and the file's text.
 
@@ -364,6 +340,7 @@ def _backup(entry: Mapping[str, Any]) -> Backup:
         first_segment=entry["archive"]["start"],
         stop_lsn=lsn(entry["lsn"]["stop"]),
         is_damaged=bool(entry["error"]),
+        builds_on=tuple(entry["reference"] or ()),
     )
 
 

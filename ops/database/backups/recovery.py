@@ -26,7 +26,7 @@ from ops.shared.progress import step
 EXAMPLE = "2026-11-24T02:10:00+00:00"
 LATEST = "all that is archived"
 _SECONDS_TO_ARCHIVE = 60
-_OTHER_TIME = "Choose a time from `saferoute backup list`, or `--to latest`."
+_OTHER_TIME = "Choose an earlier time, or get all that is within reach with `--to latest`."
 _VERIFY = "Run `saferoute backup verify`, which names damaged files and the times within reach"
 SETTINGS = (
     "restore_command",

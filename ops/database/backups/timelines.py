@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from ops.database.backups import damage
 from ops.database.backups.pgbackrest import Backup, Repository, lsn
 from ops.shared.errors import OperatorError
 
@@ -163,7 +164,7 @@ def read(repository: Repository) -> Archive:
     timelines = {
         number: _timeline(number, at, text) for number, (at, text) in repository.histories().items()
     }
-    noted, stored = repository.damaged(), repository.segments()
+    noted, stored = damage.known(repository), repository.segments()
     sound = {each.name: each.at for each in stored if each.size and each.name not in noted}
     backups = [each for each in repository.backups() if each.label not in noted]
     return Archive(backups, timelines, sound, {each.name for each in stored} - sound.keys())

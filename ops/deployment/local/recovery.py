@@ -185,8 +185,15 @@ def _finish(profile: Profile, changed: bool) -> None:
     # this point, `saferoute stack up` is enough to start the remaining programs.
     forget(profile)
     startup.start_services(profile, changed)
-    with step("Backing up the restored database"):
-        backup.make(pgbackrest.open_repository())
+    try:
+        with step("Backing up the restored database"):
+            backup.make(pgbackrest.open_repository())
+    except OperatorError as error:
+        typer.echo(
+            f"Warning: The restore is complete, but has no backup yet. {str(error).rstrip('.')}. "
+            "Correct that, and run `saferoute backup`.",
+            err=True,
+        )
 
 
 def _resume_with_old_data(profile: Profile) -> str:

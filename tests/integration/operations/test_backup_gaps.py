@@ -1,5 +1,6 @@
 """A gap in the WAL archive or a failed backup is reported, and a new backup ends it."""
 
+import json
 import os
 import subprocess
 import sys
@@ -149,6 +150,15 @@ def test_a_damaged_backup_is_replaced_by_a_full_one(archived: Archived, run) -> 
     assert run("backup", "health").returncode == 1
     assert ", full: " in run("backup", "--due").stdout
     assert [run("backup", word).returncode for word in ("health", "verify")] == [0, 0]
+
+
+def test_a_backup_whose_full_one_was_deleted_does_not_count(archived: Archived, run) -> None:
+    full = [each for each in archived.repository.backups() if each.kind == "full"][-1]
+    folder = archived.repository.folder / "backup" / "saferoute" / full.label
+    folder.rename(moved := archived.repository.folder.parent / "moved")
+    health, listed = run("backup", "health"), run("backup", "list", "--json")
+    moved.rename(folder)
+    assert (health.returncode, json.loads(listed.stdout)[-1]["state"]) == (1, "damaged")
 
 
 def test_the_plan_warns_if_the_end_of_the_archive_is_missing(archived: Archived, run) -> None:
