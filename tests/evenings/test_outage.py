@@ -192,6 +192,27 @@ def test_we_never_play_down_her_own_words(server, words, at_minute):
     assert EXCUSE not in later
 
 
+def test_every_sms_says_if_her_words_or_its_link_are_out_of_reach(server):
+    family = Outage(server)
+    family.begin()
+    family.wait(2)
+    family.reply(family.ana, "help I am at the station")
+    messages = family.wait(0.5)
+    assert "send your message to them yourself" in read_by("Ana", messages)
+    assert "If the link does not open, the fault is ours" in read_by("Mum", messages)
+    family.end()
+    assert "fault" not in read_by("Mum", family.wait(10))
+
+
+def test_she_may_add_that_the_app_does_not_work(server):
+    family = Outage(server)
+    family.begin()
+    family.wait(9.5)
+    family.reply(family.ana, "Home but the app wont work")
+    family.wait(30)
+    assert not family.alarms
+
+
 @pytest.mark.parametrize("case", ["never_passed", "phone_is_heard", "is_over"])
 def test_we_claim_no_outage_if_only_the_self_test_has_failed(server, case):
     family = Outage(server, has_worked=case != "never_passed")
@@ -204,7 +225,7 @@ def test_we_claim_no_outage_if_only_the_self_test_has_failed(server, case):
         family.end()
     texts = " ".join(each.text for each in family.wait(15))
     assert family.alarms
-    assert "fault" not in texts
+    assert not any(claim in texts for claim in (FAULT, EXCUSE))
 
 
 def test_replies_are_polled_quickly_after_a_warning(server):
@@ -236,6 +257,21 @@ def test_her_queued_arrival_ends_the_alarm_and_wakes_nobody_else(server, has_cod
     assert "is safe" in read_by("Mum", family.wait(30))
     assert not family.open_alerts
     assert not [each for each in family.evening.record.messages if each.to == "Bea"]
+
+
+def test_she_is_not_told_of_an_alarm_that_she_has_ended_meanwhile(server):
+    family = Outage(server)
+    family.wait(12.9)
+    server.now += 10
+    server.run("select tasks.sweep_journeys()")
+    server.run("select tasks.sound_alarm()")
+    server.run(
+        "update core.outbound_messages set next_attempt_at = now() + interval '1 minute'"
+        " where template = 'own_alarm_raised' returning 1"
+    )
+    assert "has not arrived" in read_by("Mum", family.wait(0.2))
+    family.deliver_queue()
+    assert "alerting your contacts" not in read_by("Ana", family.wait(5))
 
 
 @pytest.mark.parametrize("has_code", [False, True])

@@ -68,6 +68,9 @@ begin
             perform core.note_message_failed(v_message.claim_id, 'the warning is over', null, true);
             return null;
         end if;
+    elsif v_message.template = 'own_alarm_raised' and not core.shows_open_alert(v_message.user_id, null) then
+        perform core.note_message_failed(v_message.claim_id, 'the alarm is over', null, true);
+        return null;
     end if;
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id;
     if not found and v_message.endpoint_id is not null then
@@ -111,6 +114,6 @@ end
 $$;
 
 comment on function tasks.claim_message(uuid, interval) is
-'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, a warning or notice to a walker whose silent alert is open, and the call for a warning that is over.';
+'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, a warning or notice to a walker whose silent alert is open, and the call for a warning or the notice of an alarm that is over.';
 alter function tasks.claim_message(uuid, interval) owner to saferoute_tasks;
 grant execute on function tasks.claim_message(uuid, interval) to worker;

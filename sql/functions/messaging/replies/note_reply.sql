@@ -51,6 +51,10 @@ begin
     ) then
         return null;
     end if;
+    -- With this key, even if it is null, the answer gets its text from core.message_text, which knows of the outage.
+    if exists (select from core.self_test as t where upper_inf(t.outage)) then
+        v_answer := '{"advice": null}' || v_answer;
+    end if;
     return core.charge_answer(p_from, core.reply_answer(v_answer, v_delivery_ids));
 end
 $$;

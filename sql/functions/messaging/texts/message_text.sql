@@ -9,7 +9,8 @@ declare
     v_text constant json := core.message_template(p_template, p_channel, p_language);
     v_body text := core.with_emergency_number(v_text ->> 'body', p_channel, p_emergency_number);
     v_one_way text;
-    v_channel core.channels;
+    v_channel record;
+    v_names constant text := concat_ws(' ', p_template, p_advice);
     v_phrase core.reply_requests;
 begin
     if p_advice is not null then
@@ -18,13 +19,22 @@ begin
             from regexp_instr(v_body, '[.\u0964](?=\s)|$', 1, 1, 1) for 0
         );
     end if;
-    v_one_way := v_body;
-    select k.* into v_channel from core.channels as k where k.channel = p_channel;
+    select k.texts_of, k.takes_replies, (select upper_inf(t.outage) from core.self_test as t) as is_outage
+    into v_channel
+    from core.channels as k where k.channel = p_channel;
     if v_text is null then
         return null;
     elsif v_channel.texts_of <> 'sms' then
         return json_build_object('subject', v_text ->> 'subject', 'body', v_body);
     end if;
+    -- Most texts assume that links open, and that a message can be read on the alert's page.
+    if v_channel.is_outage and v_names !~ 'outage' then
+        v_body := concat_ws(' ', v_body, core.message_template(case
+            when v_names ~ 'reply_(sos_raised|passed_on|helped|shown)|words_are' then 'words_in_outage'
+            when strpos(v_body, '{link}') > 0 then 'link_in_outage'
+        end, 'sms', p_language) ->> 'body');
+    end if;
+    v_one_way := v_body;
     -- Begin with the longest phrase, because it may contain a shorter one.
     for v_phrase in select r.* from core.reply_requests as r where strpos(v_body, r.request) > 0 order by length(r.request) desc loop
         v_one_way := replace(v_one_way, v_phrase.request, v_phrase.one_way);
