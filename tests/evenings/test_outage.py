@@ -259,19 +259,24 @@ def test_her_queued_arrival_ends_the_alarm_and_wakes_nobody_else(server, has_cod
     assert not [each for each in family.evening.record.messages if each.to == "Bea"]
 
 
-def test_she_is_not_told_of_an_alarm_that_she_has_ended_meanwhile(server):
+@pytest.mark.parametrize(
+    ("name", "minutes"),
+    [("arrival_due", 8.9), ("pre_warning", 10.9), ("own_alarm_raised", 12.9)],
+)
+def test_a_waiting_message_is_withdrawn_once_she_has_arrived(server, name, minutes):
     family = Outage(server)
-    family.wait(12.9)
+    family.wait(minutes)
     server.now += 10
     server.run("select tasks.sweep_journeys()")
     server.run("select tasks.sound_alarm()")
-    server.run(
-        "update core.outbound_messages set next_attempt_at = now() + interval '1 minute'"
-        " where template = 'own_alarm_raised' returning 1"
+    assert server.run(
+        "update core.outbound_messages set next_attempt_at = now() + interval '30 seconds'"
+        " where template = %s returning 1",
+        name,
     )
-    assert "has not arrived" in read_by("Mum", family.wait(0.2))
+    family.wait(0.2)
     family.deliver_queue()
-    assert "alerting your contacts" not in read_by("Ana", family.wait(5))
+    assert name not in [each.template for each in family.wait(5)]
 
 
 @pytest.mark.parametrize("has_code", [False, True])

@@ -60,10 +60,12 @@ begin
         return null;
     end if;
     -- The conditions are nested so that other messages do not wait for a lock on core.watches.
-    if v_message.channel = 'voice' then
+    if v_message.channel = 'voice'
+        or v_message.parameters #>> '{event,event}' in ('check_in_due', 'late', 'overdue') then
         if not exists (
             select from core.watches as w
-            where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.state = 'overdue'
+            where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.ended_at is null
+                and (v_message.channel <> 'voice' or w.state = 'overdue')
         ) then
             perform core.note_message_failed(v_message.claim_id, 'the warning is over', null, true);
             return null;
@@ -114,6 +116,6 @@ end
 $$;
 
 comment on function tasks.claim_message(uuid, interval) is
-'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, a warning or notice to a walker whose silent alert is open, and the call for a warning or the notice of an alarm that is over.';
+'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, a warning or notice to a walker whose silent alert is open, and a warning or the notice of an alarm that is over.';
 alter function tasks.claim_message(uuid, interval) owner to saferoute_tasks;
 grant execute on function tasks.claim_message(uuid, interval) to worker;
