@@ -23,7 +23,6 @@ def publish(folder: Path) -> None:
         "limit": _of_limit,
         "young/limit": partial(_of_other_machine, "young database"),
         "busy_host/limit": partial(_of_other_machine, "busy host"),
-        "slower_cpu/limit": partial(_of_other_machine, "slower CPU"),
         "step": _of_step,
         "hold": _of_hold,
         "overload": _of_overload,
@@ -131,7 +130,7 @@ def _of_overload(measured: Measured) -> list[Result]:
         results.append(Result(f"{name}: {label} answered", share, "%", goal=goal))
     calls, recovery = step["calls"], measured["recovery_s"]
     results.append(Result("overload: SOS, p50", calls["sos"]["p50_ms"], "ms"))
-    results.append(Result("overload: SOS, p99", calls["sos"]["p99_ms"], "ms"))
+    results.append(Result("overload: SOS, p99", calls["sos"]["p99_ms"], "ms", goal="<= 1000"))
     if calls["search"]["refused"]:
         results += [
             Result(f"overload: 503 to a search, {p}", calls["search"][f"refused_{p}_ms"], "ms")
