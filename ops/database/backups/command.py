@@ -129,11 +129,12 @@ def verify() -> None:
     repository = pgbackrest.open_repository()
     if mismatch := passphrase.mismatch(repository):
         raise OperatorError(mismatch)
-    report, damaged = damage.verify(repository), damage.known(repository)
+    report, backups = damage.verify(repository), repository.backups()
+    damaged = damage.known(repository, backups)
     typer.echo(report)
     if damaged:
         typer.echo(f"Damaged, and of no use for a restore: {', '.join(sorted(damaged))}.")
-    if _is_newest_damaged(repository) or ("status: error" in report and not damaged):
+    if _is_newest_damaged(backups, damaged) or ("status: error" in report and not damaged):
         raise OperatorError("The backups are damaged. Run `saferoute backup --full`.")
     archive = timelines.read(repository)
     if periods := _unreachable(archive):
@@ -142,9 +143,9 @@ def verify() -> None:
         raise OperatorError(f"{gap}. Run `saferoute backup`.")
 
 
-def _is_newest_damaged(repository: Repository) -> bool:
+def _is_newest_damaged(backups: list[Backup], damaged: set[str]) -> bool:
     """Return whether the newest backup is known to be damaged, or one that it builds on."""
-    return any(each.label in damage.known(repository) for each in repository.backups()[-1:])
+    return bool(backups) and backups[-1].label in damaged
 
 
 @app.command()
@@ -232,7 +233,8 @@ def _run(repository: Repository, *, full: bool) -> None:
     known = repository.backups()
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
-    kind = "full" if full or is_due or _is_newest_damaged(repository) else "incr"
+    is_full = full or is_due or _is_newest_damaged(known, damage.known(repository, known))
+    kind = "full" if is_full else "incr"
     if kind == "full" and known:
         _require_room(repository, known)
     with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:

@@ -4,8 +4,9 @@ What `verify` finds is noted in the repository, so that every host knows it with
 """
 
 import re
+from collections.abc import Iterable
 
-from ops.database.backups.pgbackrest import STANZA, BackupError, Repository
+from ops.database.backups.pgbackrest import STANZA, Backup, BackupError, Repository
 
 _NOTE = f"archive/{STANZA}/damaged.txt"
 _EXIT_FILE_MISSING = 55
@@ -26,10 +27,10 @@ def verify(repository: Repository) -> str:
     return "".join(_REPORT.findall(said)[-1:]).strip()
 
 
-def known(repository: Repository) -> set[str]:
+def known(repository: Repository, backups: Iterable[Backup]) -> set[str]:
     """Return the names that `verify` has noted, and those of the backups that lack a folder."""
     folders = set(repository.run("repo-ls", f"backup/{STANZA}").split())
-    lost = {each.label for each in repository.backups() if {each.label, *each.builds_on} - folders}
+    lost = {each.label for each in backups if {each.label, *each.builds_on} - folders}
     return lost | _noted(repository)
 
 

@@ -164,9 +164,10 @@ def read(repository: Repository) -> Archive:
     timelines = {
         number: _timeline(number, at, text) for number, (at, text) in repository.histories().items()
     }
-    noted, stored = damage.known(repository), repository.segments()
+    listed = repository.backups()
+    noted, stored = damage.known(repository, listed), repository.segments()
     sound = {each.name: each.at for each in stored if each.size and each.name not in noted}
-    backups = [each for each in repository.backups() if each.label not in noted]
+    backups = [each for each in listed if each.label not in noted]
     return Archive(backups, timelines, sound, {each.name for each in stored} - sound.keys())
 
 
