@@ -10,6 +10,7 @@ import orjson
 
 from api.catalogue.cache import SCHEMA
 from api.database import logins
+from api.database.monitor import CONNECT_TIMEOUT
 from api.openapi.document import document
 from api.schemas.functions import QUERY, described
 from common.settings import settings
@@ -26,7 +27,9 @@ def text(answer: str, role: str) -> str:
 
 async def _query_catalogue(role: str) -> str:
     known = settings()
-    connection = await asyncpg.connect(**logins.direct(known, known.hosts[0]), timeout=2)
+    connection = await asyncpg.connect(
+        **logins.direct(known, known.hosts[0]), timeout=CONNECT_TIMEOUT
+    )
     try:
         answer: str = await connection.fetchval(QUERY, SCHEMA, role)
         return answer

@@ -4,15 +4,7 @@ import pytest
 
 from common import languages
 from tests.evenings.family import Family, read_by
-
-NAMED = {
-    "en": ("HOME", "SAFE", "NOT SAFE", "ON MY WAY", "NO"),
-    "de": ("ZUHAUSE", "IN SICHERHEIT", "NICHT GEFUNDEN", "ICH HELFE", "NEIN"),
-    "es": ("CASA", "A SALVO", "NO APARECE", "VOY", "NO"),
-    "fr": ("MAISON", "EN SÉCURITÉ", "INTROUVABLE", "JE VIENS", "NON"),
-    "pt": ("CASA", "A SALVO", "NÃO ACHEI", "VOU", "NÃO"),
-    "hi": ("HOME", "SAFE", "NOT SAFE", "COMING", "NO"),
-}
+from tests.evenings.words import NAMED
 
 
 @pytest.mark.parametrize("language", NAMED)

@@ -9,8 +9,8 @@ import pytest
 from common import languages
 from tests.evenings.family import Family, read_by
 from tests.evenings.record import ALARMS
-from tests.evenings.test_advice import NAMED
 from tests.evenings.walker import HOME
+from tests.evenings.words import NAMED
 from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
 from worker.channels.sms_parts import parts_of
 

@@ -23,3 +23,12 @@ DOUBTFUL = (
     "Is she safe?", "She is safe?", "I hope she is safe", "OK?", "ok but I am in Spain", "Thanks",
     "She will be home soon", "Yes, who is this", "no she is safe", "She is safe if he left",
 )  # fmt: skip
+NAMED = {
+    "en": ("HOME", "SAFE", "NOT SAFE", "ON MY WAY", "NO"),
+    "de": ("ZUHAUSE", "IN SICHERHEIT", "NICHT GEFUNDEN", "ICH HELFE", "NEIN"),
+    "es": ("CASA", "A SALVO", "NO APARECE", "VOY", "NO"),
+    "fr": ("MAISON", "EN SÉCURITÉ", "INTROUVABLE", "JE VIENS", "NON"),
+    "pt": ("CASA", "A SALVO", "NÃO ACHEI", "VOU", "NÃO"),
+    "hi": ("HOME", "SAFE", "NOT SAFE", "COMING", "NO"),
+}
+"""The replies that our messages name, by language."""

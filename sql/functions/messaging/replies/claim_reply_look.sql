@@ -22,7 +22,9 @@ begin
         ) or (
             select true from core.outbound_messages as m
             where m.message_id >= v_hour_ago and m.channel = 'sms'
-                and m.template in ('pre_warning', 'pre_warning_alone', 'arrival_due', 'are_you_home', 'own_alarm_raised')
+                and m.template in (
+                    'pre_warning', 'pre_warning_alone', 'arrival_due', 'are_you_home', 'own_alarm_raised'
+                )
             order by m.message_id desc
             limit 1
         ) then interval '10 s'
@@ -36,7 +38,8 @@ begin
     -- skew. End it 20 s ago, because the provider's callback for a newer SMS may still arrive: a callback can take 15
     -- s. In an outage, none will.
     return json_build_object(
-        'since', v_since - interval '2 minutes', 'until', case when v_is_outage then v_now else v_now - interval '20 s' end
+        'since', v_since - interval '2 minutes',
+        'until', case when v_is_outage then v_now else v_now - interval '20 s' end
     );
 end
 $$;

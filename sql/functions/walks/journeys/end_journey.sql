@@ -43,8 +43,9 @@ begin
     if v_code <> 'wrong' and (
         select bool_and(a.cause is distinct from 'sos') from core.shown_open_alerts as a where a.user_id = p_user_id and not a.is_drill
     ) is not false then
-        select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved', p_ended_at, p_journey_id || v_ended_walks))
-        into v_ended_alerts
+        select max(core.end_alerts(
+            p_user_id, a.alert_id, p_code, 'resolved', p_ended_at, p_journey_id || v_ended_walks
+        )) into v_ended_alerts
         from core.shown_unsettled_alerts as a
         where a.user_id = p_user_id and not a.is_drill and a.cause <> 'sos' and (
             -- Any end answers an alarm that had nobody to go to, or it would wake a contact who accepts hours later.
