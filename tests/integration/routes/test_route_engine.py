@@ -181,9 +181,7 @@ def test_the_engine_finds_the_cheapest_walk(city: psycopg.Connection, aversion: 
                 cross join core.risk_terms(t.city_id, t.depart_at) as r
             )
             from json_populate_record(null::core.trip, %(trip)s) as t
-            cross join lateral core.find_path(t.city_id, t.edge_ids[1], t.fractions[1],
-                t.edge_ids[2], t.fractions[2], t.depart_at, %(aversion)s, true,
-                p_is_dark => t.is_dark)
+            cross join lateral core.find_path(t, 1, %(aversion)s, true)
         """
         known_as = {"aversion": aversion, "trip": json.dumps(question)}
         if walks is not None:

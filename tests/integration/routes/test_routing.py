@@ -1,5 +1,6 @@
 """Tests that routes in whole cities are continuous, and as good as a search of the whole city."""
 
+import json
 import random
 from collections.abc import Iterator
 from contextlib import closing
@@ -58,6 +59,17 @@ def scalar(connection: psycopg.Connection, query: str, *arguments: object) -> ob
     return connection.execute(query, arguments).fetchone()[0]
 
 
+PATH = "core.find_path(json_populate_record(null::core.trip, %s), 1, %s)"
+
+
+def trip(city_id: int, *stops: tuple[int, float]) -> str:
+    """Return the JSON of a core.trip through these points, each an edge and a fraction of it."""
+    edge_ids, fractions = zip(*stops, strict=True)
+    return json.dumps(
+        {"city_id": city_id, "depart_at": str(AT), "edge_ids": edge_ids, "fractions": fractions}
+    )
+
+
 @pytest.mark.parametrize("aversion", [0, 3, 12])
 def test_a_search_of_the_whole_city_finds_no_cheaper_walk(
     city: psycopg.Connection, aversion: float
@@ -71,20 +83,17 @@ def test_a_search_of_the_whole_city_finds_no_cheaper_walk(
     for _ in range(PAIRS):
         start = (dice.choice(starts), dice.choice([0.0, dice.random(), 1.0]))
         end = (dice.choice(edges), dice.random())
-        path = city.execute(
-            "select cost, proven_optimal from core.find_path(%s, %s, %s, %s, %s, %s, %s)",
-            [city_id, *start, *end, AT, aversion],
-        ).fetchone()
+        [[cost]] = city.execute(f"select cost from {PATH}", [trip(city_id, start, end), aversion])
         best = least_cost(city, city_id, start, end, AT, aversion)
-        assert path == (best and pytest.approx(best, rel=1e-9), best is not None)
+        assert cost == (best and pytest.approx(best, rel=1e-9))
         found += best is not None
     assert found > PAIRS * 2 / 3
 
 
-LEGS = """
+LEGS = f"""
     select u.i, u.f, u.t, e.source, e.target, l.walkable_direction,
         (u.t - u.f) * e.length_m as walked
-    from core.find_path(%s, %s, %s, %s, %s, %s, %s) as p
+    from {PATH} as p
     cross join lateral unnest(p.edge_ids, p.from_fractions, p.to_fractions)
         with ordinality as u (edge_id, f, t, i)
     inner join core.road_edges as e using (edge_id)
@@ -99,8 +108,8 @@ def test_each_leg_begins_where_the_last_one_ended(city: psycopg.Connection) -> N
     dice = random.Random(1)
     with city.cursor(row_factory=dict_row) as cursor:
         for _ in range(PAIRS):
-            ends = (dice.choice(edges), dice.random(), dice.choice(edges), dice.random())
-            legs = cursor.execute(LEGS, [city_id, *ends, AT, 3]).fetchall()
+            start, end = ((dice.choice(edges), dice.random()) for _ in range(2))
+            legs = cursor.execute(LEGS, [trip(city_id, start, end), 3]).fetchall()
             assert all(leg["walked"] * leg["walkable_direction"] >= 0 for leg in legs)
             for leg, following in pairwise(legs):
                 assert leg["t"] in (0, 1)

@@ -98,3 +98,14 @@ $$;
 create function tests.route(variadic p_xy float8[]) returns text language sql as $$
 select st_asgeojson(st_makeline(tests.town_point(p_xy[n], p_xy[n + 1]) order by n)) from generate_series(1, cardinality(p_xy), 2) as n
 $$;
+
+-- Returns a trip by day in Gridton. Its start and destination are each a street's number and a fraction of its length.
+create function tests.trip(p_from integer, p_from_fraction float8, p_to integer, p_to_fraction float8) returns core.trip
+language sql stable
+as $$
+select json_populate_record(null::core.trip, json_build_object(
+    'city_id', city_id, 'depart_at', '2020-06-01', 'fractions', array[p_from_fraction, p_to_fraction],
+    'edge_ids', array[city_id * 1000000000::bigint + p_from, city_id * 1000000000::bigint + p_to]))
+from core.cities
+where name = 'Gridton'
+$$;

@@ -12,10 +12,7 @@ create function pg_temp.walk(
 language sql stable
 as $$
 select string_agg(format('%s %s', e.edge_id % 1000000000, round((e.length_m * (u.t - u.f))::numeric)), ', ' order by u.i)
-from core.cities as c
-cross join lateral core.find_path(
-    c.city_id, c.city_id * 1000000000::bigint + p_from, p_from_fraction,
-    c.city_id * 1000000000::bigint + p_to, p_to_fraction, '2020-06-01', p_aversion) as p
+from core.find_path(tests.trip(p_from, p_from_fraction, p_to, p_to_fraction), 1, p_aversion) as p
 cross join lateral unnest(p.edge_ids, p.from_fractions, p.to_fractions) with ordinality as u (edge_id, f, t, i)
 inner join core.road_edges as e on e.edge_id = u.edge_id
 $$;
@@ -38,11 +35,11 @@ select is(pg_temp.walk(1, 0, 3, 1, 0), '1 200, 2 200, 3 200', 'a walk from corne
 
 select results_eq(
     $$
-    select round((p.cost - e.length_m * 1.5)::numeric, 6), p.proven_optimal
+    select round((p.cost - e.length_m * 1.5)::numeric, 6)
     from core.cities as c
     inner join core.road_edges as e on e.edge_id = c.city_id * 1000000000::bigint + 2
-    cross join lateral core.find_path(c.city_id, e.edge_id, 0, e.edge_id, 1, '2020-06-01', 0.5) as p
+    cross join lateral core.find_path(tests.trip(2, 0, 2, 1), 1, 0.5) as p
     $$,
-    $$values (0::numeric, true)$$,
+    $$values (0::numeric)$$,
     'cost is length * (1 + aversion * risk)'
 );
