@@ -2,8 +2,7 @@ create or replace function core.nearest_street(
     p_city core.cities,
     p_position geometry,
     p_component integer default null,
-    p_month integer default null,
-    p_minutes int4multirange default null,
+    p_when core.time_window default null,
     p_prefers_ground boolean default true,
     p_heeds_barriers boolean default false,
     p_building_m geometry default null,
@@ -75,8 +74,8 @@ begin
         -- Somebody at the mouth of a private drive is more likely on the sidewalk, and must not pass for a resident.
         v_score_m := v_distance_m + case when v_is_private then 8 else 0 end
         + case when not p_prefers_ground or v_level = 0 then 0 when v_level > 0 then v_bridge_m else v_tunnel_m end;
-        if p_month is not null and v_score_m < v_best_m then
-            perform from core.road_closures as c where c.edge_id = v_edge_id and c.month = p_month and c.closed && p_minutes;
+        if p_when is not null and v_score_m < v_best_m then
+            perform from core.road_closures as c where c.edge_id = v_edge_id and c.month = p_when.month and c.closed && p_when.minutes;
             v_score_m := v_score_m + case when found then v_detour_m else 0 end;
         end if;
         if p_heeds_barriers and v_score_m < v_best_m and v_distance_m < v_reach_m
@@ -129,7 +128,7 @@ begin
 end
 $$;
 
-comment on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean, boolean, geometry) is
-'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_minutes of p_month (see core.walk_minutes) count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away. With p_heeds_barriers, a way behind a fence or behind p_building_m counts as 150 m farther away, and one behind a long fence or another barrier as up to 300 m. If such a way is taken all the same, obstacle is the kind of the barrier. p_building_m and the nearest point at_m are in the city''s UTM zone.';
-grant execute on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean, boolean, geometry)
+comment on function core.nearest_street(core.cities, geometry, integer, core.time_window, boolean, boolean, geometry) is
+'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_when count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away. With p_heeds_barriers, a way behind a fence or behind p_building_m counts as 150 m farther away, and one behind a long fence or another barrier as up to 300 m. If such a way is taken all the same, obstacle is the kind of the barrier. p_building_m and the nearest point at_m are in the city''s UTM zone.';
+grant execute on function core.nearest_street(core.cities, geometry, integer, core.time_window, boolean, boolean, geometry)
 to saferoute_api, saferoute_live, saferoute_tasks;

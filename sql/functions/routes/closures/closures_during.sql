@@ -1,11 +1,11 @@
 create or replace function core.closures_during(
-    p_month integer, p_minutes int4multirange, p_from_at point, p_to_at point, p_free_m float8
+    p_when core.time_window, p_from_at point, p_to_at point, p_free_m float8
 ) returns table (city_id integer, edge_id bigint, vertex_id bigint)
 language sql stable parallel safe security invoker
 as $$
 select c.city_id, c.edge_id, c.vertex_id
 from core.road_closures as c
-where c.month = p_month and c.closed && p_minutes
+where c.month = (p_when).month and c.closed && (p_when).minutes
     -- Use scalar subqueries, because a join would read all vertices, which takes as long as the route search.
     and case
         when c.vertex_id is not null then (
@@ -18,6 +18,6 @@ where c.month = p_month and c.closed && p_minutes
         else true end
 $$;
 
-comment on function core.closures_during(integer, int4multirange, point, point, float8) is
-'Returns the ways and gates (vertices) that are closed at any time during a walk (see core.walk_minutes). Closures within p_free_m of the start are ignored, and so is a gate at the start or the destination. Points are in metres of the UTM zone. The function sets no search_path, so that PostgreSQL can inline it and look up single ways and gates.';
-grant execute on function core.closures_during(integer, int4multirange, point, point, float8) to saferoute_api, saferoute_tasks;
+comment on function core.closures_during(core.time_window, point, point, float8) is
+'Returns the ways and gates (vertices) that are closed at any time of p_when. Closures within p_free_m of the start are ignored, and so is a gate at the start or the destination. Points are in metres of the UTM zone. The function sets no search_path, so that PostgreSQL can inline it and look up single ways and gates.';
+grant execute on function core.closures_during(core.time_window, point, point, float8) to saferoute_api, saferoute_tasks;

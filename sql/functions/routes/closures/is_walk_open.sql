@@ -5,7 +5,7 @@ as $$
 select not exists (
     -- The walk's length is at least the straight line from which a search estimates its duration.
     select from core.walk_minutes(
-        p_trip.city_id, p_trip.depart_at, greatest(p_trip.straight_m, core.usual_metres(p_walk.length_m, p_trip.speed_mps))) as w
+        p_trip.city_id, p_trip.depart_at, core.likely_duration(greatest(p_trip.straight_m, p_walk.length_m), p_trip.speed_mps)) as w
     cross join core.road_links as l
     where l.edge_id = any(p_walk.edge_ids || p_trip.edge_ids) and exists (
         select from core.road_closures as c

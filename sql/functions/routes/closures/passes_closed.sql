@@ -6,7 +6,7 @@ set search_path = core, public, pg_temp
 as $$
 select exists (
     select from (values (st_startpoint(p_ours)::point, st_endpoint(p_ours)::point)) as o (from_at, to_at)
-    cross join core.walk_minutes(p_city.city_id, p_at, core.usual_metres(o.from_at <-> o.to_at, p_speed_mps)) as w
+    cross join core.walk_minutes(p_city.city_id, p_at, core.likely_duration(o.from_at <-> o.to_at, p_speed_mps)) as w
     cross join (
         select distinct n.edge_id, n.source, n.target
         from st_subdivide(p_line, 16) as piece
@@ -18,7 +18,7 @@ select exists (
         ) as n
     ) as l
     cross join lateral (
-        select c.edge_id, c.vertex_id from core.closures_during(w.month, w.minutes, o.from_at, o.to_at, 0) as c
+        select c.edge_id, c.vertex_id from core.closures_during(w, o.from_at, o.to_at, 0) as c
         where c.edge_id = l.edge_id or c.vertex_id in (l.source, l.target)
         offset 0
     ) as k

@@ -3,14 +3,13 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Estimate the walk's length as 1.3 times the straight line, because street routes are about 30 % longer.
-    v_walk_m constant float8 := core.usual_metres(
-        1.3 * st_length(st_makeline(p_stops)::geography, false), p_trip.speed_mps);
+    v_duration constant interval := core.likely_duration(
+        st_length(st_makeline(p_stops)::geography, false), p_trip.speed_mps);
     v_trip core.trip := p_trip;
 begin
-    v_trip.is_dark := core.is_dark(p_stops[1], p_trip.depart_at, v_walk_m);
+    v_trip.is_dark := core.is_dark(p_stops[1], p_trip.depart_at, v_duration);
     v_trip.lamps_off := case
-        when v_trip.is_dark then core.lamps_off(array[p_trip.city_id, p_trip.to_city_id], p_trip.depart_at, v_walk_m)
+        when v_trip.is_dark then core.lamps_off(array[p_trip.city_id, p_trip.to_city_id], p_trip.depart_at, v_duration)
     end;
     return v_trip;
 end

@@ -18,7 +18,7 @@ begin
         with departures as (
             select n, p_trips[n].depart_at as depart_at, p_walks[n].length_m as length_m, r.*,
                 p_trips[n].is_dark is true or core.is_dark(
-                    v_start, p_trips[n].depart_at, core.usual_metres(p_walks[n].length_m, v_trip.speed_mps)) as is_dark,
+                    v_start, p_trips[n].depart_at, core.walk_duration(p_walks[n].length_m, v_trip.speed_mps)) as is_dark,
                 k.step_free_unknown_m, k.keep_away_m, k.warning,
                 extract(hour from p_trips[n].depart_at at time zone v_city.time_zone) as hour
             from generate_subscripts(p_trips, 1) as n

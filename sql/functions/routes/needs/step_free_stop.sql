@@ -1,5 +1,5 @@
 create or replace function core.step_free_stop(
-    p_edge_id bigint, p_fraction float8, p_other_stops bigint[], p_month integer, p_minutes int4multirange,
+    p_edge_id bigint, p_fraction float8, p_other_stops bigint[], p_when core.time_window,
     out edge_id bigint, out fraction float8
 )
 language plpgsql stable parallel safe security invoker
@@ -36,7 +36,7 @@ begin
             and (e.estate is null or e.estate = own.estate) and st_distance(m.line, v_at::geometry) <= v_reach_m
         order by st_distance(m.line, v_at::geometry), e.edge_id
     loop
-        continue when v_way.edge_id = any(v_cut_off) or core.is_closed_edge(v_way.edge_id, p_month, p_minutes);
+        continue when v_way.edge_id = any(v_cut_off) or core.is_closed_edge(v_way.edge_id, p_when);
         v_island := core.step_free_island(v_way.edge_id);
         if v_island is null or v_island @> (p_other_stops || v_way.edge_id) then
             edge_id := v_way.edge_id;
@@ -54,8 +54,8 @@ begin
 end
 $$;
 
-comment on function core.step_free_stop(bigint, float8, bigint[], integer, int4multirange) is
+comment on function core.step_free_stop(bigint, float8, bigint[], core.time_window) is
 'Returns a stop of a walk unchanged, unless it lies on a step barrier, or barriers cut it off from the streets and '
 'from the edges p_other_stops. It is then moved to the nearest way that is open (see core.walk_minutes) and not cut '
 'off. Raises SR012 if there is none within 50 m.';
-grant execute on function core.step_free_stop(bigint, float8, bigint[], integer, int4multirange) to saferoute_api;
+grant execute on function core.step_free_stop(bigint, float8, bigint[], core.time_window) to saferoute_api;

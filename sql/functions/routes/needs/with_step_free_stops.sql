@@ -1,5 +1,5 @@
 create or replace function core.with_step_free_stops(
-    p_trip core.trip, p_stops geometry[], p_utm_srid integer, p_month integer, p_minutes int4multirange
+    p_trip core.trip, p_stops geometry[], p_utm_srid integer, p_when core.time_window
 ) returns core.trip
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -13,7 +13,7 @@ begin
     for v_n in 1..cardinality(p_stops) loop
         v_stop := core.step_free_stop(
             p_trip.edge_ids[v_n], p_trip.fractions[v_n], p_trip.edge_ids[:v_n - 1] || p_trip.edge_ids[v_n + 1:],
-            p_month, p_minutes);
+            p_when);
         continue when v_stop.edge_id = p_trip.edge_ids[v_n];
         v_at := core.link_point(v_stop.edge_id, v_stop.fraction);
         v_distance_m := v_at <-> st_transform(p_stops[v_n], p_utm_srid)::point;
@@ -38,8 +38,8 @@ begin
 end
 $$;
 
-comment on function core.with_step_free_stops(core.trip, geometry[], integer, integer, int4multirange) is
+comment on function core.with_step_free_stops(core.trip, geometry[], integer, core.time_window) is
 'Applies core.step_free_stop to each stop of a trip. An end that is moved gets the obstacle "steps". p_stops are the '
 'requested positions (EPSG:4326).';
-grant execute on function core.with_step_free_stops(core.trip, geometry[], integer, integer, int4multirange)
+grant execute on function core.with_step_free_stops(core.trip, geometry[], integer, core.time_window)
 to saferoute_api;

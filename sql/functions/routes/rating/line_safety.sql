@@ -44,7 +44,7 @@ begin
             'geometry', st_asgeojson(s.geom, 6)::json) order by s.segment) as segments
     into v_line
     from segments as s;
-    v_is_dark := core.is_dark(st_startpoint(p_line), p_at, core.usual_metres(v_line.length_m, p_speed_mps));
+    v_is_dark := core.is_dark(st_startpoint(p_line), p_at, core.walk_duration(v_line.length_m, p_speed_mps));
     v_isolated := core.isolated_stretches(v_line.isolated_legs, v_line.isolated_m, v_is_dark);
     if v_is_dark then
         v_kept := 1 - greatest(least(1, v_line.isolated_m / v_line.length_m), least(v_most_lost, v_line.isolated_m / v_spoiling_m));

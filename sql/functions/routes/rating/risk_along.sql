@@ -22,7 +22,7 @@ declare
     v_terms constant record := core.risk_terms(p_city.city_id, p_at);
     v_length_m constant float8 := st_length(p_line::geography);
     v_line constant geometry := core.line_in_metres(p_line, p_city.utm_srid);
-    v_lamps_off constant text[] := core.lamps_off(array[p_city.city_id], p_at, core.usual_metres(v_length_m, p_speed_mps));
+    v_lamps_off constant text[] := core.lamps_off(array[p_city.city_id], p_at, core.walk_duration(v_length_m, p_speed_mps));
 begin
     return query
     with segments as (

@@ -1,21 +1,21 @@
 create or replace function core.reachable_pieces(
     p_city core.cities, p_edge_id bigint, p_fraction float8, p_minutes float8, p_at timestamptz, p_is_dark boolean,
-    p_speed_mps float8, p_is_step_free boolean, p_circles circle[]
+    p_needs core.walker_needs, p_circles circle[]
 )
 returns table (edge_id bigint, begins float8, ends float8, length_m float8, risk float8, is_known boolean, starts_m float8, chord lseg)
-language plpgsql stable strict parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set max_parallel_workers_per_gather = '0'
 set enable_mergejoin = 'off'
 set jit = 'off'
 as $$
 declare
-    v_reach_m constant float8 := p_minutes * 60 * p_speed_mps;
+    v_reach_m constant float8 := p_minutes * 60 * coalesce(p_needs.speed_mps, core.walking_speed());
     v_at constant point := core.link_point(p_edge_id, p_fraction);
     v_bounds constant box := box(v_at + point(v_reach_m, v_reach_m), v_at - point(v_reach_m, v_reach_m));
     v_estate constant integer := (select coalesce(l.estate, 0) from core.road_links as l where l.edge_id = p_edge_id);
     v_barred constant bigint[] := core.edges_into(array[p_city.city_id], p_city.utm_srid, p_circles)
-        || case when p_is_step_free then core.step_barriers(p_city.city_id) end;
+        || case when p_needs.is_step_free then core.step_barriers(p_city.city_id) end;
     v_free constant record := core.free_stretch(p_edge_id, p_fraction, p_city.utm_srid, p_circles);
     -- Vertex -1 is the start. Include the arcs along the start's own link even if that link is risky, because the
     -- walker is already on it.
@@ -75,10 +75,6 @@ begin
 end
 $$;
 
-comment on function core.reachable_pieces(
-    core.cities, bigint, float8, float8, timestamptz, boolean, float8, boolean, circle[]
-) is
+comment on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean, core.walker_needs, circle[]) is
 'Returns the pieces of streets that can be reached over core.safe_links within p_minutes from a point on a link, without entering p_circles. starts_m is the walking distance to the nearer end of each piece, begins and ends are fractions of its link, and chord joins the ends of the link (metres of the UTM zone).';
-grant execute on function core.reachable_pieces(
-    core.cities, bigint, float8, float8, timestamptz, boolean, float8, boolean, circle[]
-) to saferoute_api;
+grant execute on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean, core.walker_needs, circle[]) to saferoute_api;

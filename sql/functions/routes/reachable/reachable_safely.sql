@@ -27,7 +27,7 @@ begin
     if p_needs.is_step_free then
         select s.edge_id, s.fraction, core.link_point(s.edge_id, s.fraction) <-> st_transform(p_position, v_city.utm_srid)::point
         into v_start.edge_id, v_start.fraction, v_start.distance_m
-        from core.step_free_stop(v_start.edge_id, v_start.fraction, '{}', null, null) as s;
+        from core.step_free_stop(v_start.edge_id, v_start.fraction, '{}', null) as s;
     end if;
     v_at := core.link_point(v_start.edge_id, v_start.fraction);
     v_circles := core.circles_on_map(array[v_city], p_needs.keep_away);
@@ -40,13 +40,12 @@ begin
     end if;
     v_clock := p_at at time zone v_city.time_zone;
     v_period := core.city_data_period(v_city.city_id);
-    v_lamps_off := core.lamps_off(array[v_city.city_id], p_at, p_minutes * 60 * core.walking_speed());
-    v_is_dark := core.is_dark(p_position, p_at, p_minutes * 60 * core.walking_speed());
+    v_lamps_off := core.lamps_off(array[v_city.city_id], p_at, p_minutes * interval '1 minute');
+    v_is_dark := core.is_dark(p_position, p_at, p_minutes * interval '1 minute');
     return (
         with reached as materialized (
             select * from core.reachable_pieces(
-                v_city, v_start.edge_id, v_start.fraction, p_minutes, p_at, v_is_dark, v_speed_mps,
-                p_needs.is_step_free is true, v_circles)
+                v_city, v_start.edge_id, v_start.fraction, p_minutes, p_at, v_is_dark, p_needs, v_circles)
         ),
 
         listed as materialized (

@@ -14,8 +14,8 @@ declare
     v_all_factors constant float8[] := v_terms.all_factors;
     v_street_factors constant float8[] := v_terms.street_factors;
     v_middle constant point := center(p_bounds);
-    v_when constant record := core.walk_minutes(p_city_id, p_at, p_minutes * 60 * core.walking_speed() / 1.3);
-    v_lamps_off constant text[] := core.lamps_off(array[p_city_id], p_at, p_minutes * 60 * core.walking_speed());
+    v_when constant core.time_window := core.walk_minutes(p_city_id, p_at, p_minutes * interval '1 minute');
+    v_lamps_off constant text[] := core.lamps_off(array[p_city_id], p_at, p_minutes * interval '1 minute');
     -- Imports give neighbouring edges and vertices similar ids, so closures are looked up for blocks of ids at once.
     v_block constant integer := 256;
 begin
@@ -43,7 +43,7 @@ begin
         from blocks as b
         cross join lateral (
             select c.edge_id, c.vertex_id
-            from core.closures_during(v_when.month, v_when.minutes, v_middle, v_middle, 0) as c
+            from core.closures_during(v_when, v_middle, v_middle, 0) as c
             where c.edge_id between b.first_id and b.first_id + v_block - 1 or c.vertex_id between b.first_id and b.first_id + v_block - 1
             offset 0 -- keeps the planner from reading all closures instead of looking them up
         ) as k

@@ -38,7 +38,7 @@ begin
         -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
         -- walk turns out to end after sunset. For a detour of 30 km, that takes seconds and can fail with 503.
         v_trip.is_dark := core.is_dark(
-            st_startpoint(v_routes[1].line), v_trip.depart_at, core.usual_metres(v_longest_m, p_trip.speed_mps));
+            st_startpoint(v_routes[1].line), v_trip.depart_at, core.walk_duration(v_longest_m, p_trip.speed_mps));
         if v_trip.is_dark then
             v_found := core.find_walks(v_trip, p_aversions, p_max_detour);
             v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, p_max_detour, v_is_guided);

@@ -8,7 +8,8 @@ begin
         v_closed := (
             select jsonb_build_object('month', w.month, 'minutes', (
                 select jsonb_agg(jsonb_build_array(lower(r), upper(r))) from unnest(w.minutes) as r))
-            from core.walk_minutes(p_trip.city_id, p_trip.depart_at, p_trip.straight_m) as w
+            from core.walk_minutes(
+                p_trip.city_id, p_trip.depart_at, core.likely_duration(p_trip.straight_m, p_trip.speed_mps)) as w
         );
     end if;
     -- An engine of an earlier release would ignore these needs. It knows no edge 0, so it leaves the search to SQL.

@@ -9,7 +9,7 @@ begin
     from (
         select
             c.city_id, core.week_hour(t.at, c.time_zone) as week_hour,
-            core.is_dark(st_centroid(c.walkable_bounds), t.at, w.metres) as is_dark, min(t.at) as begins_at
+            core.is_dark(st_centroid(c.walkable_bounds), t.at, core.walk_duration(w.metres)) as is_dark, min(t.at) as begins_at
         from core.cities as c
         cross join generate_series(p_at, p_at + interval '1 hour', interval '30 minutes') as t (at)
         -- Shortly before sunset, a short walk ends in daylight and a long one in the dark.

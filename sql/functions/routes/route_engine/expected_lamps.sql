@@ -5,7 +5,7 @@ set search_path = core, public, pg_temp
 as $$
 select distinct
     c.city_id, core.week_hour(t.moment, c.time_zone) as week_hour,
-    core.lamps_off(array[c.city_id], t.moment, w.metres) as lamps_off
+    core.lamps_off(array[c.city_id], t.moment, core.walk_duration(w.metres)) as lamps_off
 from core.cities as c
 cross join generate_series(p_at, p_at + interval '1 hour', interval '30 minutes') as t (moment)
 cross join (values (0), (3000)) as w (metres)

@@ -10,9 +10,7 @@ declare
     v_has_closures constant boolean := (
         -- The order rules out a scan of the other cities' closures.
         select c.city_id from core.road_closures as c where c.city_id = any(v_city_ids) order by c.city_id limit 1) is not null;
-    v_when record;
-    v_month integer;
-    v_minutes int4multirange;
+    v_when core.time_window;
     v_ends record;
     v_stop record;
     v_circles circle[];
@@ -20,13 +18,11 @@ declare
 begin
     if v_has_closures then
         v_when := core.walk_minutes(
-            p_city.city_id, p_depart_at, core.usual_metres(
+            p_city.city_id, p_depart_at, core.likely_duration(
             st_transform(p_stops[1], p_city.utm_srid)::point <-> st_transform(p_stops[v_last], p_city.utm_srid)::point,
             p_needs.speed_mps));
-        v_month := v_when.month;
-        v_minutes := v_when.minutes;
     end if;
-    v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_month, v_minutes, p_needs.keep_away);
+    v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_when, p_needs.keep_away);
     v_trip.city_id := p_city.city_id;
     v_trip.to_city_id := p_to_city.city_id;
     v_trip.depart_at := p_depart_at;
@@ -40,7 +36,7 @@ begin
     v_trip.fractions := array[v_ends.from_fraction];
     for v_n in 2..v_last - 1 loop
         v_stop := core.nearest_street(
-            p_city, p_stops[v_n], (select l.component from core.road_links as l where l.edge_id = v_ends.from_edge), v_month, v_minutes,
+            p_city, p_stops[v_n], (select l.component from core.road_links as l where l.edge_id = v_ends.from_edge), v_when,
             -- Do not prefer streets on the ground here, because the user may have placed this stop on a bridge in order
             -- to cross it.
             p_prefers_ground => false);
@@ -58,7 +54,7 @@ begin
         v_trip.needs_notice := core.needs_notice(p_needs, v_trip.edge_ids, v_circles);
         if p_needs.is_step_free then
             v_trip.is_step_free := true;
-            v_trip := core.with_step_free_stops(v_trip, p_stops, p_city.utm_srid, v_month, v_minutes);
+            v_trip := core.with_step_free_stops(v_trip, p_stops, p_city.utm_srid, v_when);
         end if;
         if p_needs.keep_away is not null then
             v_trip := core.with_keep_away(v_trip, p_city.utm_srid, v_circles);
@@ -69,7 +65,7 @@ begin
     v_trip.straight_m := 0;
     if v_has_closures then
         v_trip.straight_m := (
-            select core.usual_metres(sum(s.at <-> s.next_at), p_needs.speed_mps)
+            select sum(s.at <-> s.next_at)
             from (
                 select p.at, lead(p.at) over (order by u.n) as next_at
                 from unnest(v_trip.edge_ids, v_trip.fractions) with ordinality as u (edge_id, fraction, n)

@@ -1,6 +1,6 @@
 create or replace function core.best_door(
     p_city core.cities, p_position geometry, p_other_end geometry, p_doors geometry, p_all_doors geometry, p_street text,
-    p_building geometry, p_is_place boolean, p_component integer, p_month integer, p_minutes int4multirange,
+    p_building geometry, p_is_place boolean, p_component integer, p_when core.time_window,
     p_keep_away circle[],
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
@@ -39,10 +39,10 @@ begin
             order by nearer_m, metres
             limit 4
         loop
-            v_way := core.door_street(p_city, v_door.geom, p_street, p_building, p_component, p_month, p_minutes);
+            v_way := core.door_street(p_city, v_door.geom, p_street, p_building, p_component, p_when);
             v_score_m := v_way.distance_m + v_door.metres / greatest(v_indoors, 1) + 100 * v_door.nearer_m;
             v_is_closed := false;
-            if v_has_choice or p_month is not null and v_way.distance_m < 1 then
+            if v_has_choice or p_when is not null and v_way.distance_m < 1 then
                 select
                     -- Prefer a door on the street of the address, and avoid one in an alley or a yard.
                     50 * e.isolation + case
@@ -51,8 +51,8 @@ begin
                     case when v_way.fraction < 0.5 then e.source else e.target end as vertex_id,
                     v_way.distance_m + e.length_m * least(v_way.fraction, 1 - v_way.fraction) as to_vertex_m
                 into v_edge from core.road_edges as e where e.edge_id = v_way.edge_id;
-                if p_month is not null and v_edge.to_vertex_m < 1 then
-                    perform from core.road_closures as c where c.vertex_id = v_edge.vertex_id and c.month = p_month and c.closed && p_minutes;
+                if p_when is not null and v_edge.to_vertex_m < 1 then
+                    perform from core.road_closures as c where c.vertex_id = v_edge.vertex_id and c.month = p_when.month and c.closed && p_when.minutes;
                     v_is_closed := found;
                 end if;
                 v_score_m := v_score_m + v_edge.penalty_m + case when v_is_closed then v_closed_m when v_way.obstacle <> 'fence' then 300 else 0 end;
@@ -73,7 +73,7 @@ begin
 end
 $$;
 
-comment on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange, circle[]) is
+comment on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, core.time_window, circle[]) is
 'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. p_doors to p_is_place are those of core.way_in. A side door counts only if the main ones are closed, or lead towards a place to keep away from. If all are closed, obstacle is ''closed''.';
-grant execute on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange, circle[])
+grant execute on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, core.time_window, circle[])
 to saferoute_api;

@@ -1,5 +1,5 @@
 create or replace function core.closed_gate(
-    p_city core.cities, p_position geometry, p_edge_id bigint, p_month integer, p_minutes int4multirange, p_needs_fence boolean,
+    p_city core.cities, p_position geometry, p_edge_id bigint, p_when core.time_window, p_needs_fence boolean,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
@@ -17,7 +17,7 @@ begin
         select p_edge_id, true, null::float8, null::geometry
         union
         -- Stop half a metre short of the gate, which may be closed itself.
-        select n.edge_id, core.is_closed_edge(n.edge_id, p_month, p_minutes),
+        select n.edge_id, core.is_closed_edge(n.edge_id, p_when),
             abs((n.target = v.vertex_id)::integer - 0.5 / greatest(n.length_m, 1))::float8, v.joint
         from reached as r
         inner join core.road_edges as e on e.edge_id = r.id
@@ -39,6 +39,6 @@ begin
 end
 $$;
 
-comment on function core.closed_gate(core.cities, geometry, bigint, integer, int4multirange, boolean) is
+comment on function core.closed_gate(core.cities, geometry, bigint, core.time_window, boolean) is
 'Like core.nearest_street, but for a building whose way p_edge_id is closed. Follows the closed ways for up to 300 m, or 1 km to a fence, and returns the nearest point at which an open way meets them. Returns nulls if there is none, or no building. With p_needs_fence, the point must be at a fence.';
-grant execute on function core.closed_gate(core.cities, geometry, bigint, integer, int4multirange, boolean) to saferoute_api;
+grant execute on function core.closed_gate(core.cities, geometry, bigint, core.time_window, boolean) to saferoute_api;

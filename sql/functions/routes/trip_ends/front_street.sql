@@ -1,5 +1,5 @@
 create or replace function core.front_street(
-    p_city core.cities, p_position geometry, p_street text, p_component integer, p_month integer, p_minutes int4multirange,
+    p_city core.cities, p_position geometry, p_street text, p_component integer, p_when core.time_window,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
@@ -24,7 +24,7 @@ begin
             continue when v_edge.component <> p_component or v_edge.edge_id / 1000000000 <> p_city.city_id;
             v_line := core.line_in_metres(v_edge.geom, p_city.utm_srid);
             continue when st_distance(v_line, v_at) + 40 * v_edge.level >= v_reach_m;
-            continue when p_month is not null and core.is_closed_edge(v_edge.edge_id, p_month, p_minutes);
+            continue when p_when is not null and core.is_closed_edge(v_edge.edge_id, p_when);
             edge_id := v_edge.edge_id;
             component := v_edge.component;
             distance_m := st_distance(v_line, v_at);
@@ -40,6 +40,6 @@ begin
 end
 $$;
 
-comment on function core.front_street(core.cities, geometry, text, integer, integer, int4multirange) is
+comment on function core.front_street(core.cities, geometry, text, integer, core.time_window) is
 'Like core.nearest_street, but finds the nearest open piece of the street of this name, or of its sidewalks, within 200 m. Barriers do not affect the choice.';
-grant execute on function core.front_street(core.cities, geometry, text, integer, integer, int4multirange) to saferoute_api;
+grant execute on function core.front_street(core.cities, geometry, text, integer, core.time_window) to saferoute_api;

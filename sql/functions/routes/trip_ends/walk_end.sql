@@ -1,6 +1,6 @@
 create or replace function core.walk_end(
     p_city core.cities, p_position geometry, p_is_start boolean,
-    p_component integer default null, p_month integer default null, p_minutes int4multirange default null,
+    p_component integer default null, p_when core.time_window default null,
     p_other_end geometry default null, p_keep_away circle[] default null,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out gap_m float8, out obstacle text
 )
@@ -17,7 +17,7 @@ declare
 begin
     -- A position just inside a wall, or in a passage, is more likely that of a walker on the way there.
     if v_uses_way_in and p_is_start and v_in.is_place is null then
-        v_way := core.nearest_street(p_city, p_position, p_component, p_month, p_minutes, true, true);
+        v_way := core.nearest_street(p_city, p_position, p_component, p_when, true, true);
         if v_way.distance_m <= 5 and core.metres_apart(p_position, st_pointonsurface(v_in.building)) > 0.2 then
             v_uses_way_in := false;
             gap_m := v_way.distance_m;
@@ -27,24 +27,24 @@ begin
     if v_uses_way_in and v_in.doors is not null then
         v_way := core.best_door(
             p_city, p_position, p_other_end, v_in.doors, v_in.all_doors, v_in.street, v_in.building, v_in.is_place,
-            p_component, p_month, p_minutes, p_keep_away);
+            p_component, p_when, p_keep_away);
         gap_m := v_way.distance_m;
         distance_m := st_distance(v_way.at_m, st_transform(p_position, p_city.utm_srid));
     end if;
     if v_uses_way_in and gap_m is null then
-        v_way := core.way_to_address(p_city, p_position, v_in.street, p_component, p_month, p_minutes);
+        v_way := core.way_to_address(p_city, p_position, v_in.street, p_component, p_when);
         v_uses_way_in := not v_way.needs_gate;
         gap_m := case when v_uses_way_in then v_way.distance_m end;
     end if;
     if gap_m is null then
-        v_way := core.nearest_street(p_city, p_position, p_component, p_month, p_minutes, true, true);
+        v_way := core.nearest_street(p_city, p_position, p_component, p_when, true, true);
         gap_m := v_way.distance_m;
         -- No walk may end on a closed way. A building in closed grounds is reached at their gate, and any other
         -- destination just inside them at their fence.
-        if not p_is_start and p_month is not null and core.is_closed_edge(v_way.edge_id, p_month, p_minutes) then
-            v_other := core.nearest_street(p_city, p_position, p_component, p_month, p_minutes);
+        if not p_is_start and p_when is not null and core.is_closed_edge(v_way.edge_id, p_when) then
+            v_other := core.nearest_street(p_city, p_position, p_component, p_when);
             v_way := core.closed_gate(
-                p_city, p_position, v_way.edge_id, p_month, p_minutes, not core.is_closed_edge(v_other.edge_id, p_month, p_minutes));
+                p_city, p_position, v_way.edge_id, p_when, not core.is_closed_edge(v_other.edge_id, p_when));
             distance_m := v_way.distance_m;
             if v_way.edge_id is null then
                 v_way := v_other;
@@ -60,7 +60,7 @@ begin
             v_wall := v_in.near_wall;
             v_street := core.likely_street(p_position, v_way.edge_id, gap_m);
             if v_street is not null then
-                v_other := core.front_street(p_city, p_position, v_street, v_way.component, p_month, p_minutes);
+                v_other := core.front_street(p_city, p_position, v_street, v_way.component, p_when);
                 if v_other.distance_m <= gap_m + core.garden_metres() and coalesce(v_other.obstacle, 'fence') = 'fence' then
                     v_way := v_other;
                     v_uses_way_in := true;
@@ -69,7 +69,7 @@ begin
             end if;
         end if;
         if v_wall is not null then
-            v_house := core.walk_end(p_city, v_wall, false, p_component, p_month, p_minutes, p_other_end, p_keep_away);
+            v_house := core.walk_end(p_city, v_wall, false, p_component, p_when, p_other_end, p_keep_away);
             if v_house.edge_id is not null then
                 edge_id := v_house.edge_id;
                 fraction := v_house.fraction;
@@ -90,6 +90,6 @@ begin
 end
 $$;
 
-comment on function core.walk_end(core.cities, geometry, boolean, integer, integer, int4multirange, geometry, circle[]) is
+comment on function core.walk_end(core.cities, geometry, boolean, integer, core.time_window, geometry, circle[]) is
 'Find where a walk from or to a position (EPSG:4326) meets the streets: at the entrance of its core.way_in, or else on the street of its address, or else on the nearest way that no barrier separates from it. distance_m is measured from the position, and gap_m from the chosen door if there is one. p_other_end and p_keep_away help to choose among doors. obstacle is the kind of a barrier that remains in between, or ''closed'' for a closed door or gate. See core.nearest_street for the other arguments and results.';
-grant execute on function core.walk_end(core.cities, geometry, boolean, integer, integer, int4multirange, geometry, circle[]) to saferoute_api;
+grant execute on function core.walk_end(core.cities, geometry, boolean, integer, core.time_window, geometry, circle[]) to saferoute_api;

@@ -36,7 +36,7 @@ begin
         cross join lateral st_transform(e.geom, v_srid) as l (line_m)
         where e.geom && st_transform(p_watch.building_m, 4326) and e.level = 0 and e.privacy is null
             and e.highway not in ('corridor', 'platform', 'steps', 'elevator') and core.leads_through(l.line_m, p_watch.building_m)
-            and not core.is_closed_edge(e.edge_id, 1, '{[0,10080)}');
+            and not core.is_closed_edge(e.edge_id, (1, '{[0,10080)}'));
         p_watch.building_m := coalesce(st_difference(p_watch.building_m, v_passages_m), p_watch.building_m);
     end if;
     if st_isempty(p_watch.building_m) then

@@ -19,8 +19,12 @@ begin
     if to_regtype('core.road_contact') is null then
         create type core.road_contact as (fraction real, is_before boolean, side real, road text, crossing text);
     end if;
+    if to_regtype('core.time_window') is null then
+        create type core.time_window as (month integer, minutes int4multirange);
+    end if;
 end
 $$;
+comment on type core.time_window is 'When a walk takes place in local time: the month, and the minutes as core.road_closures counts them. Where an argument of this type is null, nothing counts as closed.';
 comment on type core.road_contact is 'A point at which an edge meets a main road from one side. An edge that leads across the road has two.';
 comment on column core.road_contact.fraction is 'The point''s place on the edge, from 0 at its source to 1 at its target.';
 comment on column core.road_contact.is_before is 'Whether this is the part of the edge that lies before the point, seen from the source.';

@@ -14,7 +14,7 @@ select results_eq(
 );
 select ok(not core.is_dark(st_point(18.96, 69.65), '2026-06-21 00:45+02'), 'midnight in a polar summer is not dark');
 select ok(core.is_dark(st_point(18.96, 69.65), '2026-12-21 11:45+01'), 'noon in a polar winter is dark');
-select ok(core.is_dark(st_point(-77.04, 38.9), '2026-12-25 16:30-05', 3000), 'a walk that starts before sunset and ends after it counts as dark');
+select ok(core.is_dark(st_point(-77.04, 38.9), '2026-12-25 16:30-05', '40 minutes'), 'a walk that starts before sunset and ends after it counts as dark');
 
 -- Town Road has some crime. Wood Trail has none and is a little longer.
 select tests.add_town();
