@@ -12,6 +12,10 @@ from typing import NamedTuple, cast
 
 import httptools
 
+_POST = (
+    b"POST %b HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
+    b"Accept-Encoding: gzip\r\n%bContent-Length: %d\r\n\r\n%b"
+)
 _REQUESTS_A_CONNECTION = 900
 """Replace a connection after this many requests, before nginx closes it at 1,000."""
 LOST = 0
@@ -22,6 +26,12 @@ TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
 # Phones use X25519, which not every Python can select. P-256 costs slightly more. A system may
 # prefer P-384, which costs twenty times as much.
 TLS.set_ecdh_curve("prime256v1")
+
+
+def post(name: str, headers: bytes, body: bytes) -> bytes:
+    """Return the request for an API function, or for the path `name` if it begins with "/"."""
+    path = name if name.startswith("/") else f"/rpc/{name}"
+    return _POST % (path.encode(), headers, len(body), body)
 
 
 class Response(NamedTuple):
@@ -47,9 +57,12 @@ class Record:
     overdue_s: list[float] = field(default_factory=list)
     """Samples of how long the oldest check of a walk, or step of an alert, had been due."""
 
-    def add(self, kind: str, due: float, response: Response) -> None:
-        """Record a finished call. `due` is its scheduled start, on the monotonic clock."""
-        seconds = time.monotonic() - due
+    def add(self, kind: str, due: float, response: Response, ended: float | None = None) -> None:
+        """Record a call that was scheduled at `due` on the monotonic clock, and has `ended`.
+
+        By default it has ended just now.
+        """
+        seconds = (ended or time.monotonic()) - due
         if 200 <= response.status < 300:
             self.seconds[kind].append(seconds)
             return

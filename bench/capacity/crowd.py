@@ -7,21 +7,24 @@ and TLS connection.
 
 import asyncio
 import itertools
+import multiprocessing
 import random
 import resource
 import time
-import uuid
 from collections import Counter
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from contextlib import ExitStack
+from ctypes import c_bool
 from typing import Any
 
 import orjson
 from picows import WSError, ws_connect
 
 from bench.capacity.accounts import Accounts
-from bench.capacity.client import LOST, TLS, Client, Record, Response
-from bench.capacity.forecast import SOS_A_SECOND, TILES_A_SECOND, Mix
-from bench.capacity.people import Person, Walk, Watcher
+from bench.capacity.client import LOST, TLS, Client, Record, Response, post
+from bench.capacity.forecast import TILES_A_SECOND, Mix
+from bench.capacity.people import Person, Walk, Watcher, new_id
+from bench.capacity.probes import Call, Probes, raise_sos
 from bench.capacity.ways import Way
 from bench.harness import year
 from bench.harness.calls import CONSOLE_OPTIONS, tile_at
@@ -29,10 +32,6 @@ from bench.sessions import DEVICE
 from common.security.signing_keys import TOKEN_LIFETIME
 from tests.support.aged import credentials
 
-_POST = (
-    b"POST %b HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
-    b"Accept-Encoding: gzip\r\n%bContent-Length: %d\r\n\r\n%b"
-)
 _TILE = (
     b"GET /tiles/risk/16/%d/%d.mvt HTTP/1.1\r\nHost: localhost\r\nAccept-Encoding: gzip\r\n%b\r\n"
 )
@@ -42,8 +41,8 @@ _POINT = (
 )
 _RENEWAL_S = TOKEN_LIFETIME - 60
 """A phone refreshes its session when a walk begins, and again after this many seconds."""
-_ALERT_S = 5
-"""Seconds after an SOS until the caller reports that they are safe, which ends the alert."""
+_RETRIED = (503, LOST)
+"""An app repeats a write or a refresh after these statuses. Each attempt counts as a failure."""
 _JOINING_AT_ONCE = 4
 _STARTED_TOGETHER = 50
 
@@ -62,8 +61,8 @@ class Crowd:
         self.record = Record()
         """The statistics of the calls. Assign a new `Record` to begin a measurement."""
         self.users = 0
-        self.is_paused = True
-        """While this is true, walks still begin and end, but the crowd makes no other calls."""
+        self.is_paused: c_bool = multiprocessing.RawValue(c_bool, True)
+        """While this is set, walks still begin and end, but the crowd makes no other calls."""
         self.run_id = f"{random.getrandbits(32):08x}"
         """Eight hexadecimal digits that begin the id of every walk and alert of this crowd."""
         self.positions = 0
@@ -73,11 +72,8 @@ class Crowd:
         self.pressed = 0
         """The number of SOS calls, whether acknowledged or not."""
         self._port, self._mix, self._ways, self._accounts = port, mix, ways, accounts
-        people = len(accounts.refresh_tokens)
-        self._numbers, self._callers = (
-            itertools.cycle(random.sample(group, len(group)))
-            for group in (year.walkers(people), year.callers(people))
-        )
+        walkers = year.walkers(len(accounts.refresh_tokens))
+        self._numbers = itertools.cycle(random.sample(walkers, len(walkers)))
         self._walks: list[Walk] = []
         self._walkers: set[int] = set()
         self._phones: Counter[Client] = Counter()
@@ -90,6 +86,7 @@ class Crowd:
         """The number of friends who are watching a walk. None joins beyond `most_watchers`."""
         self._tasks: set[asyncio.Task[object]] = set()
         self._walking: dict[Walk, asyncio.Task[object]] = {}
+        self._exit = ExitStack()
 
     async def __aenter__(self) -> "Crowd":
         """Start the tasks that schedule calls. They send nothing until `resize` adds users."""
@@ -100,14 +97,18 @@ class Crowd:
             (lambda: self._walks_a_second * mix.reads_a_walk, self._read),
             (lambda: self._walks_a_second * mix.sign_ins_a_walk, self._sign_in),
             (lambda: TILES_A_SECOND, self._tile),
-            (lambda: SOS_A_SECOND, self._sos),
         ]
         for rate, call in streams:
             self._start(self._arrive(rate, call))
+        places = [random.choice(way.places) for way in self._ways]
+        tokens = self._accounts.refresh_tokens
+        probes = Probes(self._port, self.run_id, places, tokens, self.is_paused)
+        self.probes_pid = self._exit.enter_context(probes.running(self._note))
         return self
 
     async def __aexit__(self, *_: object) -> None:
         """Stop all calls and disconnect."""
+        self._exit.close()
         for walk in self._walks:
             self._disconnect(walk)
             self._hang_up(walk)
@@ -165,7 +166,7 @@ class Crowd:
         while True:
             due += random.expovariate(rate() or 10)
             await _until(due)
-            if self._walks and (not self.is_paused or call == self._begin):
+            if self._walks and (not self.is_paused.value or call == self._begin):
                 self._start(call(due))
 
     async def _call(
@@ -174,20 +175,18 @@ class Crowd:
         """Call an API function, or the path `name` if that begins with a slash."""
         due = due or time.monotonic()
         text = body if isinstance(body, bytes) else orjson.dumps(body)
-        path = name if name.startswith("/") else f"/rpc/{name}"
         headers = b"" if kind in ("search", "refresh") else person.headers
-        request = _POST % (path.encode(), headers, len(text), text)
-        response = await person.client.send(request, self._most_open.get(kind))
+        response = await person.client.send(post(name, headers, text), self._most_open.get(kind))
         self.record.add(kind, due, response)
         return response
 
     async def _refresh(self, person: Person) -> None:
-        """Renew a person's tokens. Retry after a 503, as an app would."""
+        """Renew a person's tokens."""
         stored = self._accounts.refresh_tokens
         body = {"refresh_token": stored[person.number]}
         while (
             response := await self._call("refresh", "/auth/refresh", person, body)
-        ).status == 503:
+        ).status in _RETRIED:
             await asyncio.sleep(1)
         if response.status == 200:
             tokens = orjson.loads(response.body)
@@ -201,14 +200,11 @@ class Crowd:
         person.client.close()
 
     async def _write(self, name: str, walk: Walk, **arguments: Any) -> Response:
-        """Make a write call that the walk depends on. Retry after a 503, as an app would."""
+        """Make a write call that the walk depends on."""
         body = {"journey_id": walk.journey_id, **arguments}
-        while (response := await self._call("write", name, walk.person, body)).status == 503:
+        while (response := await self._call("write", name, walk.person, body)).status in _RETRIED:
             await asyncio.sleep(1)
         return response
-
-    def _new_id(self) -> str:
-        return self.run_id + str(uuid.uuid4())[8:]
 
     def _new_person(self) -> Person:
         """Return the next person in turn who is not walking."""
@@ -224,7 +220,7 @@ class Crowd:
             now - share_walked * seconds,
             seconds,
             random.random() < self._mix.watched_share,
-            self._new_id(),
+            new_id(self.run_id),
         )
 
     async def _begin(self, due: float) -> None:
@@ -282,7 +278,7 @@ class Crowd:
         due = time.monotonic() + random.uniform(0, every)
         while walk.is_watched and due < end:
             await _until(due)
-            if not self.is_paused:
+            if not self.is_paused.value:
                 self._start(self._post(walk, due))
                 if due <= half_way < due + every:
                     body = {"journey_id": walk.journey_id}
@@ -354,22 +350,17 @@ class Crowd:
     async def call_for_help(self, person: Person, due: float) -> str | None:
         """Send an SOS, and return the id of its alert, or None if the call failed."""
         person.use_token(self._accounts.access_token(person.number))
-        alert_id, pressed = self._new_id(), time.time() - (time.monotonic() - due)
-        lon, lat = random.choice(self._walks).place(due)
-        body = {"alert_id": alert_id, "lon": lon, "lat": lat}
-        self.pressed += 1
-        if (await self._call("sos", "raise_sos", person, body, due)).status != 200:
-            return None
-        self.alerts[alert_id] = pressed
-        return alert_id
+        place = random.choice(self._walks).place(due)
+        call = await raise_sos(person, new_id(self.run_id), place, due)
+        self._note(call)
+        return call.alert_id if call.alert_id in self.alerts else None
 
-    async def _sos(self, due: float) -> None:
-        """Call for help as somebody who has not called before, and end the alert soon after."""
-        person = Person(next(self._callers), self._port)
-        if alert_id := await self.call_for_help(person, due):
-            await asyncio.sleep(_ALERT_S)
-            await self._call("end of alert", "resolve_alert", person, {"alert_id": alert_id})
-        person.client.close()
+    def _note(self, call: Call) -> None:
+        self.record.add(call.kind, call.due, call.response, call.ended)
+        if call.kind == "sos":
+            self.pressed += 1
+            if call.response.status == 200:
+                self.alerts[call.alert_id] = time.time() - (time.monotonic() - call.due)
 
 
 async def _until(due: float) -> None:

@@ -1,6 +1,7 @@
 """The members of the crowd: a person, their walk, and a friend who watches it."""
 
 import asyncio
+import uuid
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
@@ -17,6 +18,11 @@ _WALKED = 0.85
 
 If it went further, the server would detect that the walker has arrived.
 """
+
+
+def new_id(run_id: str) -> str:
+    """Return a random UUID that begins with the eight digits of `run_id`."""
+    return run_id + str(uuid.uuid4())[8:]
 
 
 class Person:

@@ -171,7 +171,7 @@ class Session:
 
     async def load(self, users: int) -> None:
         """Pause the crowd, change the number of users, resume, and wait for the load to settle."""
-        self.crowd.is_paused = True
+        self.crowd.is_paused.value = True
         await asyncio.to_thread(self._fill_cache)
         await self.resize(users)
         await asyncio.to_thread(self.db.execute, _SPREAD_SWEEPS)
@@ -179,7 +179,7 @@ class Session:
         gc.unfreeze()
         gc.collect()
         gc.freeze()
-        self.crowd.is_paused = False
+        self.crowd.is_paused.value = False
         await asyncio.sleep(_WARM_UP_S)
         self.crowd.record = Record()
 
@@ -254,7 +254,7 @@ class Session:
         far, unless a part has cleared the crowd's.
         """
         crowd = self.crowd
-        crowd.is_paused = True
+        crowd.is_paused.value = True
         await asyncio.sleep(8)
         ids = [crowd.run_id.ljust(32, digit) for digit in "0f"]
         [[stored]] = self.db.execute(_STORED, ids).fetchall()
@@ -280,9 +280,10 @@ class Session:
 
     def _cpu_s(self) -> dict[str, float]:
         machine = psutil.cpu_times()
+        others = self.provider, psutil.Process(self.crowd.probes_pid)
         return {
             **usage.read(self.programs, self.db).cpu_s,
-            "generator": time.process_time() + sum(self.provider.cpu_times()[:2]),
+            "generator": time.process_time() + sum(sum(each.cpu_times()[:2]) for each in others),
             "idle": machine.idle + machine.iowait,
             "stolen": machine.steal,
         }
