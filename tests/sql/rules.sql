@@ -69,7 +69,7 @@ select is_empty(
 select is_empty(
     $$select o.signature from ours as o, aclexplode(o.proacl) as a inner join pg_roles as r on r.oid = a.grantee
       where o.nspname = 'routing' and (o.owner <> 'saferoute_api' or r.rolname not in ('authenticator', o.owner))
-          and not (r.rolname = 'saferoute_tasks' and o.proname in ('plan_walks', 'format_walks', 'tell_walks'))$$,
+          and not (r.rolname = 'saferoute_tasks' and o.proname in ('plan_walks', 'format_walks'))$$,
     'only the API''s login role may call functions in schema routing, except that saferoute_tasks may call plan_walks and format_walks'
 );
 select is_empty(

@@ -283,12 +283,10 @@ def test_a_reload_has_every_link_and_reuses_the_hierarchy_only_for_the_same_stre
     monkeypatch.setattr(reader, "_PAGE", 997)
     [city_id] = reader.versions(city)
     first = reader.read(city, city_id)
-    # Engines of earlier releases read these functions.
     rows = city.execute(
-        "select edge_id, length_m, night_penalty + quiet_penalty, base_penalty, crossing_penalty "
-        "from rows from (routing.links(%(c)s), routing.link_cautions(%(c)s), "
-        "routing.link_penalties(%(c)s), routing.link_crossings(%(c)s))",
-        {"c": city_id},
+        "select edge_id, length_m, night_penalty::float8 + quiet_penalty, base_penalty::float8, "
+        "crossing_penalty::float8 from core.road_links where city_id = %s order by edge_id",
+        [city_id],
     ).fetchall()
     names = "edge_ids", "length_m", "night_penalty", "base_penalty", "crossing_penalty"
     assert list(zip(*(getattr(first, name).tolist() for name in names), strict=True)) == rows

@@ -11,5 +11,5 @@ $$;
 
 alter function routing.closure_schedules(integer) owner to saferoute_api;
 comment on function routing.closure_schedules(integer) is
-'Returns the ways and gates of a city that are closed at some time, grouped by those times. Route engines up to 1.0 call routing.closures instead.';
+'Returns the ways and gates of a city that are closed at some time, grouped by those times.';
 grant execute on function routing.closure_schedules(integer) to authenticator;

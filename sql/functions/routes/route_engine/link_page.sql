@@ -24,6 +24,6 @@ end
 $$;
 
 comment on function routing.link_page(integer, bigint, integer) is
-'Returns up to p_limit road links of a city that follow the id p_after, as packed big-endian numbers of 8 bytes, or null after the last link. Unknown densities are NaN. Running route engines depend on this layout; those before 1.0 call routing.links and its three companions instead.';
+'Returns up to p_limit road links of a city that follow the id p_after, as packed big-endian numbers of 8 bytes, or null after the last link. Unknown densities are NaN. Running route engines depend on this layout.';
 alter function routing.link_page(integer, bigint, integer) owner to saferoute_api;
 grant execute on function routing.link_page(integer, bigint, integer) to authenticator;
