@@ -84,14 +84,7 @@ def test_a_brief_response_has_all_that_osrm_clients_get(city: psycopg.Connection
         assert brief["features"][0]["properties"]["steps"] is None
         for [walk] in (full["features"], brief["features"]):
             del walk["geometry"]
-            for unused in (
-                "steps",
-                "cautions",
-                "advantages",
-                "risky_stretches",
-                "length_diff_m",
-                "exposure_diff",
-            ):
+            for unused in ("steps", "cautions", "risky_stretches"):
                 del walk["properties"][unused]
         assert brief == full
         compared += 1

@@ -12,18 +12,11 @@ declare
     v_trip core.trip := p_trip;
     v_found core.found_walk[] := p_found;
     v_is_guided constant boolean := p_guidance is not null;
-    -- If one walk is wanted, describe only that and the most cautious one, on which the notices depend. Without crime
-    -- data, the choice of the walk depends on the shortest one as well.
-    v_only constant float8 := case
-        when p_is_brief and p_guidance ->> 'alternatives' = '0' and v_period is not null
-            and core.profile_aversion(p_guidance) = any(p_aversions) then core.profile_aversion(p_guidance)
-    end;
-    v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour, v_is_guided, v_only);
+    v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour, v_is_guided);
     v_max_detour float8 := p_max_detour;
     v_longest_m float8;
     v_unearned float8[];
     v_safer json;
-    v_may_have_safer boolean := p_max_detour is not null;
     v_notice text;
     v_is_known boolean;
     v_told record;
@@ -32,9 +25,6 @@ begin
         for v_n in 1..cardinality(v_routes) loop
             v_longest_m := greatest(v_longest_m, v_routes[v_n].length_m);
         end loop;
-        if v_only is not null then
-            select max((f.walk).length_m) into v_longest_m from core.fitting_walks(p_found, p_aversions, p_max_detour) as f;
-        end if;
         -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
         -- walk turns out to end after sunset. For a detour of 30 km, that takes seconds and can fail with 503.
         v_trip.is_dark := core.is_dark(
@@ -49,16 +39,10 @@ begin
         v_max_detour := core.detour_to_cross(v_found, v_routes[cardinality(v_routes)], p_max_detour);
         v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
     end if;
-    if v_only is not null and core.needs_all_routes(v_trip, v_found, v_routes) then
-        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
-    elsif v_only is not null then
-        v_may_have_safer := false; -- core.needs_all_routes has looked for one.
-    end if;
     -- A walk that does not earn its label gives way to that of a lower aversion, like a walk that is too long.
     while p_max_detour is not null loop
         v_unearned := core.unearned_aversions(v_routes, v_trip.is_dark);
         exit when v_unearned is null;
-        v_may_have_safer := true;
         v_found := array(select w from unnest(v_found) as w where w.aversion <> all(v_unearned));
         v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
     end loop;
@@ -73,7 +57,7 @@ begin
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
-        if v_may_have_safer and v_routes[1].risk_verdict is distinct from 'chance' then
+        if p_max_detour is not null and v_routes[1].risk_verdict is distinct from 'chance' then
             v_safer := core.safer_walk(v_trip, v_found, v_routes);
         end if;
     end if;
@@ -109,5 +93,5 @@ end
 $$;
 
 comment on function core.format_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) is
-'Build the response of api.safe_routes, a GeoJSON FeatureCollection as JSON text, from a trip and the walks found for it. p_guidance comes from core.guidance_options. A brief response is for /route/v1, which shows neither the geometry, steps and risky stretches of a feature nor its differences from the shortest walk, so these are not computed.';
+'Build the response of api.safe_routes, a GeoJSON FeatureCollection as JSON text, from a trip and the walks found for it. p_guidance comes from core.guidance_options. A brief response is for /route/v1, which shows neither the geometry nor the steps and risky stretches of a feature.';
 grant execute on function core.format_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) to saferoute_api;

@@ -1,6 +1,6 @@
 create or replace function core.routes_of(
     p_city core.cities, p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8,
-    p_is_guided boolean, p_only float8 default null
+    p_is_guided boolean
 ) returns core.offered_walk[]
 language plpgsql stable parallel safe security invoker
 set plan_cache_mode = 'force_generic_plan'
@@ -15,7 +15,6 @@ declare
     v_there record := v_here;
     v_verdict constant text := core.risk_verdict(v_city_id);
     v_lamps_off constant text[] := p_trip.lamps_off;
-    v_only float8 := p_only;
     v_routes core.offered_walk[];
     v_crossing core.road_crossing;
     v_walk record;
@@ -24,17 +23,14 @@ begin
     if p_trip.to_city_id <> v_city_id then
         v_there := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
     end if;
-    -- Without crime data, core.routes_without_risk offers no walk between the shortest and the most cautious.
-    if v_here.all_factors = '{}' and v_there.all_factors = '{}' then
-        v_only := coalesce(p_only, 0);
-    end if;
     for v_walk in
         select
             array_agg(distinct f.aversion order by f.aversion) as aversions, max((f.walk).aversion) as best_for,
             (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
         from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
         group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
-        having v_only is null or bool_or(f.aversion = v_only or f.aversion >= all(p_aversions))
+        -- Without crime data, core.routes_without_risk offers no walk between the shortest and the most cautious.
+        having v_here.all_factors <> '{}' or v_there.all_factors <> '{}' or bool_or(f.aversion = 0 or f.aversion >= all(p_aversions))
         order by 1
     loop
         -- Add up in a loop, which pays only for what the walk has. A query would prepare all its sums and windows.
@@ -139,8 +135,6 @@ begin
                         v_leg.privacy, v_leg.passage
                     )::core.walk_piece;
                 end if;
-                -- p_only is for a brief response, which has no steps or risky stretches.
-                continue when p_only is not null and v_leg.leg > 1;
                 if v_leg.is_known and v_leg.risk >= 0.5 then
                     v_risky := v_risky || (
                         v_leg.leg, v_leg.city_id, v_length_m - v_leg.length_m, v_leg.length_m, v_leg.risk, v_leg.geom
@@ -194,6 +188,6 @@ begin
 end
 $$;
 
-comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) is
-'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. If p_only is one of p_aversions, only its route and the most cautious one are computed, without steps and risky legs. A step begins where the street changes, becomes private or public, reaches a lift, enters or leaves another core.passage, or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
-grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) to saferoute_api;
+comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean) is
+'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. A step begins where the street changes, becomes private or public, reaches a lift, enters or leaves another core.passage, or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
+grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean) to saferoute_api;
