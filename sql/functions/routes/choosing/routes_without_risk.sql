@@ -1,19 +1,19 @@
 create or replace function core.routes_without_risk(
-    p_city core.cities, p_trip core.trip, p_found core.found_walk[], p_routes core.offered_walk[], p_aversions float8[],
-    p_max_detour float8, p_is_guided boolean
+    p_city core.cities, p_trip core.trip, p_wish core.walk_wish, p_found core.found_walk[], p_routes core.offered_walk[]
 ) returns core.offered_walk[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_highest constant float8 := (select max(a) from unnest(p_aversions) as a);
+    v_highest constant float8 := (select max(a) from unnest(p_wish.aversions) as a);
     v_routes core.offered_walk[] := p_routes;
     v_shortest core.offered_walk;
     v_cautious core.offered_walk;
     v_meets_traffic boolean;
 begin
     if v_routes[1].aversions[1] <> 0 then
-        v_routes := core.routes_of(p_city, p_trip, p_found, array[0, v_highest], p_max_detour, p_is_guided);
+        p_wish.aversions := array[0, v_highest];
+        v_routes := core.routes_of(p_city, p_trip, p_wish, p_found, p_routes);
     end if;
     v_shortest := v_routes[1];
     v_shortest.aversions := '{0}';
@@ -35,7 +35,7 @@ begin
 end
 $$;
 
-comment on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean) is
+comment on function core.routes_without_risk(core.cities, core.trip, core.walk_wish, core.found_walk[], core.offered_walk[]) is
 'Returns the walks to offer if crime data covers none of p_routes, the result of core.routes_of for the other arguments. These are the shortest walk and, after dark or if that walk meets traffic, also the walk for the highest aversion. p_found must include the shortest walk.';
-grant execute on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean)
+grant execute on function core.routes_without_risk(core.cities, core.trip, core.walk_wish, core.found_walk[], core.offered_walk[])
 to saferoute_api;

@@ -1,10 +1,9 @@
-create or replace function core.format_departures(p_trips core.trip[], p_walks core.found_walk[]) returns json
+create or replace function core.format_departures(p_city core.cities, p_trips core.trip[], p_walks core.found_walk[]) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_trip constant core.trip := p_trips[1];
-    v_city constant core.cities := (select c from core.cities as c where c.city_id = p_trips[1].city_id);
     v_start constant geometry := (select st_startpoint(e.geom) from core.road_edges as e where e.edge_id = p_trips[1].edge_ids[1]);
     -- Never advise waiting for a morning hour before 06:00, because the streets are empty until then even if the sun is
     -- up.
@@ -16,26 +15,26 @@ declare
 begin
     return (
         with departures as (
-            select n, p_trips[n].depart_at as depart_at, p_walks[n].length_m as length_m, r.*,
+            select n, p_trips[n].depart_at as depart_at, r.length_m, r.known_m, r.exposure_m, r.isolated_m, r.night_penalty_m,
                 p_trips[n].is_dark is true or core.is_dark(
                     v_start, p_trips[n].depart_at, core.walk_duration(p_walks[n].length_m, v_trip.speed_mps)) as is_dark,
                 k.step_free_unknown_m, k.keep_away_m, k.warning,
-                extract(hour from p_trips[n].depart_at at time zone v_city.time_zone) as hour
+                extract(hour from p_trips[n].depart_at at time zone p_city.time_zone) as hour
             from generate_subscripts(p_trips, 1) as n
-            cross join lateral core.walk_exposure(p_walks[n], p_trips[n]) as r
-            cross join lateral core.needs_report(v_trip, p_walks[n], v_pieces) as k
+            cross join lateral core.measure_walk(p_city, p_trips[n], p_walks[n]) as r
+            cross join lateral core.needs_report(v_trip, p_walks[n], r, v_pieces) as k
             where p_walks[n].edge_ids is not null
         ),
 
         described as (
             select
-                d.n, d.warning, d.known_m, d.exposure_m + case when d.is_dark then d.penalty_m else 0 end as cost,
+                d.n, d.warning, d.known_m, d.exposure_m + case when d.is_dark then d.night_penalty_m else 0 end as cost,
                 -- Do not advise waiting until a time between midnight and sunrise. Few crimes happen then because few
                 -- people are out, which does not make a walker safer.
                 d.n = 1 or d.hour >= 12 or d.hour >= v_morning and not core.is_dark(v_start, d.depart_at) as is_advisable,
                 json_build_object(
                     'depart_at', d.depart_at,
-                    'local_time', to_char(d.depart_at at time zone v_city.time_zone, 'YYYY-MM-DD"T"HH24:MI'),
+                    'local_time', to_char(d.depart_at at time zone p_city.time_zone, 'YYYY-MM-DD"T"HH24:MI'),
                     'length_m', round(d.length_m::numeric, 1),
                     'duration_s', round((d.length_m / v_trip.speed_mps)::numeric),
                     'exposure', round(d.exposure_m::numeric, 1),
@@ -48,11 +47,11 @@ begin
         )
 
         select json_build_object(
-            'city', v_city.name,
-            'time_zone', v_city.time_zone,
-            'best', case when max(t.known_m) > 0 and core.risk_verdict(v_city.city_id) is distinct from 'chance'
+            'city', p_city.name,
+            'time_zone', p_city.time_zone,
+            'best', case when max(t.known_m) > 0 and core.risk_verdict(p_city.city_id) is distinct from 'chance'
                 then (array_agg(t.walk order by t.cost, t.n) filter (where t.is_advisable))[1] end,
-            'notice', nullif(concat_ws(' ', core.violence_notice(v_city.city_id, v_streets), case
+            'notice', nullif(concat_ws(' ', core.violence_notice(p_city.city_id, v_streets), case
                 when coalesce(max(t.known_m), 0) = 0 then 'No source of crime data covers this walk: no hour is known to be safer.'
                 when not bool_or(t.is_advisable) then 'The way is closed now, and opens only between midnight and sunrise: no hour is advised.'
             end, v_trip.needs_notice, case when v_trip.is_step_free then core.ends_notice(v_trip) end,
@@ -63,6 +62,6 @@ begin
 end
 $$;
 
-comment on function core.format_departures(core.trip[], core.found_walk[]) is
+comment on function core.format_departures(core.cities, core.trip[], core.found_walk[]) is
 'Build the response of api.safest_departure from a trip at several times and the walk found for each (null if there is none). The best departure has the least exposure plus night penalty, and the earlier one wins a tie. Waiting until a time between midnight and sunrise is never advised.';
-grant execute on function core.format_departures(core.trip[], core.found_walk[]) to saferoute_api;
+grant execute on function core.format_departures(core.cities, core.trip[], core.found_walk[]) to saferoute_api;

@@ -19,7 +19,7 @@ begin
     if not exists (select from unnest(v_walks) as w where w.edge_ids is not null) then
         perform core.fail_on_argument('SR012', w.detail, w.argument) from core.why_no_walk(v_trips[1]) as w;
     end if;
-    return core.format_departures(v_trips, v_walks);
+    return core.format_departures((select c from core.cities as c where c.city_id = v_trips[1].city_id), v_trips, v_walks);
 end
 $$;
 

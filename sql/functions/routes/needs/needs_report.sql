@@ -1,28 +1,18 @@
 create or replace function core.needs_report(
-    p_trip core.trip, p_walk core.found_walk, p_pieces core.near_piece[]
+    p_trip core.trip, p_walk core.found_walk, p_route core.offered_walk, p_pieces core.near_piece[]
 ) returns core.needs_report
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
-set enable_seqscan = 'off'
 set jit = 'off'
 as $$
 declare
     c_junction_m constant float8 := 20; -- Crossing at a junction can take this much of a carriageway.
     v_report core.needs_report;
-    v_carriageway_m float8;
-    v_is_map_old boolean;
+    v_carriageway_m constant float8 := case when p_trip.is_step_free then p_route.carriageway_m end;
     v_is_nearer boolean; -- This stays null unless the walk enters a circle.
 begin
-    if p_trip.is_step_free then
-        select
-            core.rounded(sum(abs(u.ends - u.begins) * e.length_m * (e.is_step_free_known is not true)::integer), 0.1),
-            bool_or(e.is_step_free_known is null),
-            sum(abs(u.ends - u.begins) * e.length_m) filter (where e.has_separate_sidewalk)
-        into v_report.step_free_unknown_m, v_is_map_old, v_carriageway_m
-        from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
-        inner join core.road_edges as e on e.edge_id = u.edge_id;
-    end if;
+    v_report.step_free_unknown_m := core.rounded(p_route.step_free_unknown_m, 0.1);
     if p_trip.entered_circles is not null then
         select coalesce(ceil(sum(p.inside_m)), 0), bool_or(p.is_nearer) into v_report.keep_away_m, v_is_nearer
         from unnest(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions) as u (edge_id, begins, ends)
@@ -35,7 +25,7 @@ begin
         case when v_is_nearer is not null then 'inside_keep_away' end,
         case when v_is_nearer then 'approaches_keep_away' end,
         case when v_carriageway_m > c_junction_m then 'step_free_carriageway' end,
-        case when v_is_map_old then 'step_free_old_map' end,
+        case when p_route.is_map_old then 'step_free_old_map' end,
         case when v_report.step_free_unknown_m > 0 then 'step_free_unknown' end
     ], null);
     v_report.warning := nullif(concat_ws(' ',
@@ -50,7 +40,8 @@ begin
 end
 $$;
 
-comment on function core.needs_report(core.trip, core.found_walk, core.near_piece[]) is
+comment on function core.needs_report(core.trip, core.found_walk, core.offered_walk, core.near_piece[]) is
 'Returns how far a walk is known to be step-free and to keep away from places, if the trip asks for that. '
-'p_pieces come from core.pieces_of_walks.';
-grant execute on function core.needs_report(core.trip, core.found_walk, core.near_piece[]) to saferoute_api;
+'p_route is its core.measure_walk, and p_pieces come from core.pieces_of_walks.';
+grant execute on function core.needs_report(core.trip, core.found_walk, core.offered_walk, core.near_piece[])
+to saferoute_api;

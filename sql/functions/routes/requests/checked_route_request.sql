@@ -11,6 +11,7 @@ begin
     v_wish.stops := p_from || core.read_via(p_via) || p_to;
     v_wish.depart_at := coalesce(p_depart_at, now());
     v_wish.aversions := coalesce(p_aversions, core.usual_aversions());
+    v_wish.has_usual_aversions := p_aversions is null;
     -- Apply the default detour limit only with the default aversions. A caller who passes aversions gets exactly the
     -- walks for those aversions.
     v_wish.max_detour := coalesce(p_max_detour, case when p_aversions is null then core.usual_detour() end);

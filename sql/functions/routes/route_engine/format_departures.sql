@@ -3,6 +3,7 @@ language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_city core.cities;
     v_trips core.trip[];
     v_walks core.found_walk[];
 begin
@@ -13,13 +14,11 @@ begin
     left join lateral core.fitting_walks(
         array(select w from json_populate_recordset(null::core.found_walk, p_found -> (q.n::integer - 1)) as w),
         core.departure_aversions(), (q.question ->> 'max_detour')::float8) as f on true;
-    if not exists (
-        select from core.network_versions as v
-        where v.city_id = v_trips[1].city_id and split_part(v.version, '/', 1) = split_part(p_questions -> 0 ->> 'version', '/', 1)
-    ) then
+    v_city := core.city_of_version(v_trips[1].city_id, p_questions -> 0 ->> 'version');
+    if v_city.city_id is null then
         return null;
     end if;
-    return core.format_departures(v_trips, v_walks);
+    return core.format_departures(v_city, v_trips, v_walks);
 end
 $$;
 

@@ -3,26 +3,19 @@ language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_asked record;
-    v_wish core.walk_wish;
+    v_wish constant core.walk_wish := core.wish_of_call(p_arguments);
     v_trip core.trip;
 begin
-    if p_arguments ->> 'depart_at' is not null and not core.has_zone(p_arguments ->> 'depart_at') then
+    if v_wish.stops is null then
         return null;
     end if;
-    select * into v_asked
-    from json_to_record(p_arguments) as a (
-        from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz, hours integer, max_detour float8);
-    v_wish := core.checked_route_request(
-        core.position(v_asked.from_lon, v_asked.from_lat), core.position(v_asked.to_lon, v_asked.to_lat),
-        null, v_asked.depart_at, null, v_asked.max_detour, null, core.needs_of_call(p_arguments));
     v_trip := core.first_trip(v_wish);
     if v_trip.city_id is distinct from v_trip.to_city_id then
         return null;
     end if;
     return (
         select jsonb_agg(core.engine_question(t, core.departure_aversions(), v_wish.max_detour) order by t.depart_at)
-        from unnest(core.departures(v_trip, v_wish.stops, core.check_hours(v_asked.hours))) as t
+        from unnest(core.departures(v_trip, v_wish.stops, core.check_hours((p_arguments ->> 'hours')::integer))) as t
     );
 end
 $$;

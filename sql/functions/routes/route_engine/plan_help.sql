@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_position constant geometry := core.position((p_arguments ->> 'lon')::float8, (p_arguments ->> 'lat')::float8);
-    v_at constant timestamptz := coalesce((p_arguments ->> 'at')::timestamptz, now());
+    v_at constant timestamptz := core.time_of_call(p_arguments ->> 'at');
     v_needs constant core.walker_needs := core.needs_of_call(p_arguments);
     v_places core.help_place[];
     v_place core.help_place;
@@ -12,7 +12,7 @@ declare
     v_trip core.trip;
     v_questions jsonb[] := '{}';
 begin
-    if p_arguments ->> 'at' is not null and not core.has_zone(p_arguments ->> 'at') then
+    if v_at is null then
         return null;
     end if;
     v_places := core.help_places(core.city_at(v_position), v_position, v_at, v_needs);

@@ -3,22 +3,29 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_guidance constant jsonb := core.guidance_options(p_guidance, p_wish.stops);
     v_map record;
     v_trip core.trip;
     v_found core.found_walk[];
+    v_offer core.walk_offer;
     v_error text;
     v_detail text;
     v_argument text;
 begin
+    -- 1. Read the request (requests/). The caller has checked the other arguments with core.checked_route_request.
+    p_wish.guidance := core.guidance_options(p_guidance, p_wish.stops);
     for v_map in select * from core.trip_cities(p_wish.stops[1], p_wish.stops[cardinality(p_wish.stops)]) loop
         begin
+            -- 2. Plan the trip (planning/).
             v_trip := core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid, p_wish.needs);
+            -- 3. Find walks (search/). In routing.plan_walks and routing.format_walks, the route engine does this.
             v_found := core.find_walks(v_trip, p_wish.aversions, p_wish.max_detour);
             if v_found = '{}' then
                 perform core.fail_on_argument('SR012', w.detail, w.argument) from core.why_no_walk(v_trip) as w;
             end if;
-            return core.format_walks(v_trip, v_found, p_wish.aversions, p_wish.max_detour, v_guidance)::json;
+            -- 4. Choose (choosing/).
+            v_offer := core.choose_walks(v_map.city, v_trip, p_wish, v_found);
+            -- 5. Describe (responses/).
+            return core.format_walks(v_map.city, v_offer, p_wish.guidance)::json;
         exception
             -- Try the next city's map, which may have the street or connection that this one lacks. If all maps fail,
             -- report the first map's error.

@@ -1,0 +1,57 @@
+create or replace function core.choose_walks(
+    p_city core.cities, p_trip core.trip, p_wish core.walk_wish, p_found core.found_walk[]
+) returns core.walk_offer
+language plpgsql stable parallel safe security invoker
+as $$
+declare
+    v_routes core.offered_walk[] := core.routes_of(p_city, p_trip, p_wish, p_found);
+    v_longest_m float8;
+    v_unearned float8[];
+    v_is_known boolean := false;
+    v_safer core.offered_walk;
+begin
+    if p_trip.is_dark is not true then
+        for v_n in 1..cardinality(v_routes) loop
+            v_longest_m := greatest(v_longest_m, v_routes[v_n].length_m);
+        end loop;
+        -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
+        -- walk turns out to end after sunset. For a detour of 30 km, that takes seconds and can fail with 503.
+        p_trip.is_dark := core.is_dark(
+            st_startpoint(v_routes[1].line), p_trip.depart_at, core.walk_duration(v_longest_m, p_trip.speed_mps));
+        if p_trip.is_dark then
+            p_found := core.find_walks(p_trip, p_wish.aversions, p_wish.max_detour);
+            v_routes := core.routes_of(p_city, p_trip, p_wish, p_found);
+        end if;
+    end if;
+    -- The usual limit on detours must not lead anybody across a road at crossing=no.
+    if p_wish.max_detour = core.usual_detour()
+        and core.forbidden_crossings(v_routes[cardinality(v_routes)].unmarked_crossings) > 0 then
+        p_wish.max_detour := core.detour_to_cross(p_found, v_routes[cardinality(v_routes)], p_wish.max_detour);
+        v_routes := core.routes_of(p_city, p_trip, p_wish, p_found, v_routes);
+    end if;
+    -- A walk that does not earn its label gives way to that of a lower aversion, like a walk that is too long.
+    while p_wish.max_detour is not null loop
+        v_unearned := core.unearned_aversions(v_routes, p_trip.is_dark);
+        exit when v_unearned is null;
+        p_found := array(select w from unnest(p_found) as w where w.aversion <> all(v_unearned));
+        v_routes := core.routes_of(p_city, p_trip, p_wish, p_found, v_routes);
+    end loop;
+    for v_n in 1..cardinality(v_routes) loop
+        v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]) is true;
+    end loop;
+    if not v_is_known then
+        if not exists (select 1 from unnest(p_found) as f where f.aversion = 0) then
+            p_found := p_found || core.find_walk(p_trip, 0);
+        end if;
+        v_routes := core.routes_without_risk(p_city, p_trip, p_wish, p_found, v_routes);
+    elsif p_wish.max_detour is not null and v_routes[1].risk_verdict is distinct from 'chance' then
+        v_safer := core.safer_walk(p_city, p_trip, p_found, v_routes);
+    end if;
+    return (p_trip, p_found, v_routes, p_wish.max_detour, v_is_known, v_safer)::core.walk_offer;
+end
+$$;
+
+comment on function core.choose_walks(core.cities, core.trip, core.walk_wish, core.found_walk[]) is
+'Decides which of the walks found for a trip are offered. This is the only stage that may search again: at dusk, and '
+'for the shortest walk if crime data covers none of the others.';
+grant execute on function core.choose_walks(core.cities, core.trip, core.walk_wish, core.found_walk[]) to saferoute_api;
