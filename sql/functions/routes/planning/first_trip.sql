@@ -7,10 +7,10 @@ declare
 begin
     -- Most trips lie in one city, and need no query.
     if v_city.city_id is not null then
-        return core.plan_trip(v_city, v_city, p_wish.stops, p_wish.depart_at, p_wish.avoid, p_wish.needs);
+        return core.plan_trip(v_city, v_city, p_wish);
     end if;
     select * into v_map from core.trip_cities(p_wish.stops[1], p_wish.stops[cardinality(p_wish.stops)]);
-    return core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid, p_wish.needs);
+    return core.plan_trip(v_map.city, v_map.to_city, p_wish);
 end
 $$;
 

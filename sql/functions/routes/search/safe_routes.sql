@@ -16,7 +16,7 @@ begin
     for v_map in select * from core.trip_cities(p_wish.stops[1], p_wish.stops[cardinality(p_wish.stops)]) loop
         begin
             -- 2. Plan the trip (planning/).
-            v_trip := core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid, p_wish.needs);
+            v_trip := core.plan_trip(v_map.city, v_map.to_city, p_wish);
             -- 3. Find walks (search/). In routing.plan_walks and routing.format_walks, the route engine does this.
             v_found := core.find_walks(v_trip, p_wish.aversions, p_wish.max_detour);
             if v_found = '{}' then
