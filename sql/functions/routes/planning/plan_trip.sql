@@ -20,7 +20,7 @@ begin
             st_transform(p_wish.stops[1], p_city.utm_srid)::point <-> st_transform(p_wish.stops[v_last], p_city.utm_srid)::point,
             v_needs.speed_mps));
     end if;
-    v_ends := core.trip_ends(p_city, p_to_city, p_wish.stops[1], p_wish.stops[v_last], v_when, v_needs.keep_away);
+    v_ends := core.trip_ends(p_city, p_to_city, p_wish.stops[1], p_wish.stops[v_last], v_when, v_needs);
     v_trip.city_id := p_city.city_id;
     v_trip.to_city_id := p_to_city.city_id;
     v_trip.depart_at := p_wish.depart_at;

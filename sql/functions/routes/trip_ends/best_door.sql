@@ -1,7 +1,6 @@
 create or replace function core.best_door(
-    p_city core.cities, p_position geometry, p_other_end geometry, p_doors geometry, p_all_doors geometry, p_street text,
-    p_building geometry, p_is_place boolean, p_component integer, p_when core.time_window,
-    p_keep_away circle[],
+    p_city core.cities, p_position geometry, p_other_end geometry, p_in core.found_way_in, p_component integer,
+    p_when core.time_window, p_needs core.walker_needs,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
@@ -9,7 +8,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_closed_m constant float8 := 1e8; -- A closed door is taken only if no other is open.
-    v_has_choice constant boolean := st_numgeometries(coalesce(p_all_doors, p_doors)) > 1;
+    v_has_choice constant boolean := st_numgeometries(coalesce(p_in.all_doors, p_in.doors)) > 1;
     v_other_end constant geometry := coalesce(p_other_end, p_position);
     -- This weight multiplies the distance from the position to a door. The distance from the door to the other end has weight 1.
     v_indoors float8 := 4;
@@ -23,30 +22,30 @@ declare
     v_best_m float8 := 'infinity';
 begin
     -- Any door leads into a whole building, a hospital or a station. A shop or a pin needs a door near it.
-    if v_has_choice and p_is_place then
-        if p_building is null or core.metres_apart(p_position, st_pointonsurface(p_building)) <= 0.2 or exists (
+    if v_has_choice and p_in.is_place then
+        if p_in.building is null or core.metres_apart(p_position, st_pointonsurface(p_in.building)) <= 0.2 or exists (
             select from core.places as p
             where p.help_kind in ('police', 'hospital', 'station') and st_dwithin(p.geom, p_position, 0.000002)
         ) then
             v_indoors := 0;
         end if;
     end if;
-    foreach v_doors in array array[p_doors, p_all_doors] loop
+    foreach v_doors in array array[p_in.doors, p_in.all_doors] loop
         for v_door in
             select d.geom, core.metres_apart(v_other_end, d.geom) + v_indoors * core.metres_apart(p_position, d.geom) as metres,
-                case when p_keep_away is null then 0 else core.metres_nearer(p_keep_away, p_position, d.geom) end as nearer_m
+                case when p_needs.keep_away is null then 0 else core.metres_nearer(p_needs.keep_away, p_position, d.geom) end as nearer_m
             from st_dump(v_doors) as d
             order by nearer_m, metres
             limit 4
         loop
-            v_way := core.door_street(p_city, v_door.geom, p_street, p_building, p_component, p_when);
+            v_way := core.door_street(p_city, v_door.geom, p_in.street, p_in.building, p_component, p_when);
             v_score_m := v_way.distance_m + v_door.metres / greatest(v_indoors, 1) + 100 * v_door.nearer_m;
             v_is_closed := false;
             if v_has_choice or p_when is not null and v_way.distance_m < 1 then
                 select
                     -- Prefer a door on the street of the address, and avoid one in an alley or a yard.
                     50 * e.isolation + case
-                        when p_street in (e.name, e.sidewalk_of) then 0 when e.highway = 'service' then 100 else 50
+                        when p_in.street in (e.name, e.sidewalk_of) then 0 when e.highway = 'service' then 100 else 50
                     end as penalty_m,
                     case when v_way.fraction < 0.5 then e.source else e.target end as vertex_id,
                     v_way.distance_m + e.length_m * least(v_way.fraction, 1 - v_way.fraction) as to_vertex_m
@@ -73,7 +72,7 @@ begin
 end
 $$;
 
-comment on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, core.time_window, circle[]) is
-'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. p_doors to p_is_place are those of core.way_in. A side door counts only if the main ones are closed, or lead towards a place to keep away from. If all are closed, obstacle is ''closed''.';
-grant execute on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, core.time_window, circle[])
+comment on function core.best_door(core.cities, geometry, geometry, core.found_way_in, integer, core.time_window, core.walker_needs) is
+'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. A side door counts only if the main ones are closed, or lead towards a place to keep away from. If all are closed, obstacle is ''closed''.';
+grant execute on function core.best_door(core.cities, geometry, geometry, core.found_way_in, integer, core.time_window, core.walker_needs)
 to saferoute_api;

@@ -1,13 +1,13 @@
 create or replace function core.walk_end(
     p_city core.cities, p_position geometry, p_is_start boolean,
     p_component integer default null, p_when core.time_window default null,
-    p_other_end geometry default null, p_keep_away circle[] default null,
+    p_other_end geometry default null, p_needs core.walker_needs default null,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out gap_m float8, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
 as $$
 declare
-    v_in constant record := core.way_in(p_city.city_id, p_position);
+    v_in constant core.found_way_in := core.way_in(p_city.city_id, p_position);
     v_uses_way_in boolean := v_in.street is not null or v_in.doors is not null;
     v_way record;
     v_other record;
@@ -25,9 +25,7 @@ begin
     end if;
     -- Try the doors, then the street of the address, then the nearest way. gap_m stays null until one of them is found.
     if v_uses_way_in and v_in.doors is not null then
-        v_way := core.best_door(
-            p_city, p_position, p_other_end, v_in.doors, v_in.all_doors, v_in.street, v_in.building, v_in.is_place,
-            p_component, p_when, p_keep_away);
+        v_way := core.best_door(p_city, p_position, p_other_end, v_in, p_component, p_when, p_needs);
         gap_m := v_way.distance_m;
         distance_m := st_distance(v_way.at_m, st_transform(p_position, p_city.utm_srid));
     end if;
@@ -69,7 +67,7 @@ begin
             end if;
         end if;
         if v_wall is not null then
-            v_house := core.walk_end(p_city, v_wall, false, p_component, p_when, p_other_end, p_keep_away);
+            v_house := core.walk_end(p_city, v_wall, false, p_component, p_when, p_other_end, p_needs);
             if v_house.edge_id is not null then
                 edge_id := v_house.edge_id;
                 fraction := v_house.fraction;
@@ -90,6 +88,6 @@ begin
 end
 $$;
 
-comment on function core.walk_end(core.cities, geometry, boolean, integer, core.time_window, geometry, circle[]) is
-'Find where a walk from or to a position (EPSG:4326) meets the streets: at the entrance of its core.way_in, or else on the street of its address, or else on the nearest way that no barrier separates from it. distance_m is measured from the position, and gap_m from the chosen door if there is one. p_other_end and p_keep_away help to choose among doors. obstacle is the kind of a barrier that remains in between, or ''closed'' for a closed door or gate. See core.nearest_street for the other arguments and results.';
-grant execute on function core.walk_end(core.cities, geometry, boolean, integer, core.time_window, geometry, circle[]) to saferoute_api;
+comment on function core.walk_end(core.cities, geometry, boolean, integer, core.time_window, geometry, core.walker_needs) is
+'Find where a walk from or to a position (EPSG:4326) meets the streets: at the entrance of its core.way_in, or else on the street of its address, or else on the nearest way that no barrier separates from it. distance_m is measured from the position, and gap_m from the chosen door if there is one. p_other_end and p_needs help to choose among doors. obstacle is the kind of a barrier that remains in between, or ''closed'' for a closed door or gate. See core.nearest_street for the other arguments and results.';
+grant execute on function core.walk_end(core.cities, geometry, boolean, integer, core.time_window, geometry, core.walker_needs) to saferoute_api;

@@ -7,7 +7,7 @@ declare
     v_end_m constant geometry := st_endpoint(p_watch.route_m);
     -- The projection of the base map does not reach the poles.
     v_on_map constant geometry := case when abs(st_y(v_destination)) < 85 then st_transform(v_destination, 3857) end;
-    v_in constant record := core.way_in(null, v_destination);
+    v_in constant core.found_way_in := core.way_in(null, v_destination);
     v_is_station constant boolean := exists (
         select from core.places as p where p.help_kind = 'station' and st_dwithin(p.geom, v_destination, 0.000002));
     v_passages_m geometry;

@@ -28,3 +28,15 @@ comment on column core.barriers.line_m is 'The line in the UTM zone of the city.
 create index if not exists barriers_city on core.barriers (city_id);
 create index if not exists barriers_line on core.barriers using gist (line_m);
 grant select on core.barriers to saferoute_api, saferoute_tasks;
+
+do $$
+begin
+    if to_regtype('core.found_way_in') is null then
+        create type core.found_way_in as (
+            street text, doors geometry, building geometry, is_place boolean, is_shared boolean, all_doors geometry,
+            surrounding geometry, near_wall geometry
+        );
+    end if;
+end
+$$;
+comment on type core.found_way_in is 'How the place or building at a position is entered. See core.way_in.';
