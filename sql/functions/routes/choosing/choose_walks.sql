@@ -16,8 +16,7 @@ begin
         end loop;
         -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
         -- walk turns out to end after sunset. For a detour of 30 km, that takes seconds and can fail with 503.
-        p_trip.is_dark := core.is_dark(
-            st_startpoint(v_routes[1].line), p_trip.depart_at, core.walk_duration(v_longest_m, p_trip.speed_mps));
+        p_trip := core.with_darkness(p_trip, array[st_startpoint(v_routes[1].line)], v_longest_m);
         if p_trip.is_dark then
             p_found := core.find_walks(p_trip, p_wish.aversions, p_wish.max_detour);
             v_routes := core.routes_of(p_city, p_trip, p_wish, p_found);

@@ -1,29 +1,29 @@
-create or replace function core.format_departures(p_city core.cities, p_trips core.trip[], p_walks core.found_walk[]) returns json
+create or replace function core.format_departures(p_city core.cities, p_offers core.walk_offer[]) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_trip constant core.trip := p_trips[1];
-    v_start constant geometry := (select st_startpoint(e.geom) from core.road_edges as e where e.edge_id = p_trips[1].edge_ids[1]);
+    v_trip constant core.trip := p_offers[1].trip;
+    v_walks constant core.found_walk[] := array(
+        select (select w from unnest(o.found_walks) as w where w.aversion = o.routes[cardinality(o.routes)].best_for)
+        from unnest(p_offers) as o);
+    v_start constant geometry := (select st_startpoint(e.geom) from core.road_edges as e where e.edge_id = v_trip.edge_ids[1]);
     -- Never advise waiting for a morning hour before 06:00, because the streets are empty until then even if the sun is
     -- up.
     v_morning constant integer := 6;
     v_streets constant geometry := (
         select st_collect(e.geom) from core.road_edges as e
-        where e.edge_id = any(array(select unnest(w.edge_ids) from unnest(p_walks) as w)));
-    v_pieces constant core.near_piece[] := core.pieces_of_walks(v_trip, p_walks);
+        where e.edge_id = any(array(select unnest(w.edge_ids) from unnest(v_walks) as w)));
+    v_pieces constant core.near_piece[] := core.pieces_of_walks(v_trip, v_walks);
 begin
     return (
         with departures as (
-            select n, p_trips[n].depart_at as depart_at, r.length_m, r.known_m, r.exposure_m, r.isolated_m, r.night_penalty_m,
-                p_trips[n].is_dark is true or core.is_dark(
-                    v_start, p_trips[n].depart_at, core.walk_duration(p_walks[n].length_m, v_trip.speed_mps)) as is_dark,
-                k.step_free_unknown_m, k.keep_away_m, k.warning,
-                extract(hour from p_trips[n].depart_at at time zone p_city.time_zone) as hour
-            from generate_subscripts(p_trips, 1) as n
-            cross join lateral core.measure_walk(p_city, p_trips[n], p_walks[n]) as r
-            cross join lateral core.needs_report(v_trip, p_walks[n], r, v_pieces) as k
-            where p_walks[n].edge_ids is not null
+            select n, t.depart_at, t.is_dark, r.length_m, r.known_m, r.exposure_m, r.isolated_m, r.night_penalty_m,
+                k.step_free_unknown_m, k.keep_away_m, k.warning, extract(hour from t.depart_at at time zone p_city.time_zone) as hour
+            from generate_subscripts(p_offers, 1) as n
+            cross join lateral unnest(array[p_offers[n].trip]) as t
+            cross join lateral unnest(p_offers[n].routes[cardinality(p_offers[n].routes):]) as r
+            cross join lateral core.needs_report(v_trip, v_walks[n], r, v_pieces) as k
         ),
 
         described as (
@@ -62,6 +62,6 @@ begin
 end
 $$;
 
-comment on function core.format_departures(core.cities, core.trip[], core.found_walk[]) is
-'Build the response of api.safest_departure from a trip at several times and the walk found for each (null if there is none). The best departure has the least exposure plus night penalty, and the earlier one wins a tie. Waiting until a time between midnight and sunrise is never advised.';
-grant execute on function core.format_departures(core.cities, core.trip[], core.found_walk[]) to saferoute_api;
+comment on function core.format_departures(core.cities, core.walk_offer[]) is
+'Build the response of api.safest_departure from the offers for a trip at several times. It compares the last walk of each offer, and leaves out an offer without walks. The best departure has the least exposure plus night penalty, and the earlier one wins a tie. Waiting until a time between midnight and sunrise is never advised.';
+grant execute on function core.format_departures(core.cities, core.walk_offer[]) to saferoute_api;

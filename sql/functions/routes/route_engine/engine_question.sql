@@ -1,4 +1,4 @@
-create or replace function core.engine_question(p_trip core.trip, p_aversions float8[], p_max_detour float8) returns jsonb
+create or replace function core.engine_question(p_trip core.trip, p_wish core.walk_wish) returns jsonb
 language plpgsql stable parallel safe security invoker
 as $$
 declare
@@ -20,14 +20,16 @@ begin
         select jsonb_build_object(
             'version', v.version,
             'week_hour', core.week_hour(p_trip.depart_at, v.time_zone),
-            'asked', p_aversions,
-            'max_detour', p_max_detour,
-            'aversions', core.searched_aversions(p_aversions, p_max_detour))
+            'asked', p_wish.aversions,
+            'max_detour', p_wish.max_detour,
+            'guidance', p_wish.guidance,
+            'has_usual_aversions', p_wish.has_usual_aversions,
+            'aversions', core.searched_aversions(p_wish.aversions, p_wish.max_detour))
         from core.network_versions as v
         where v.city_id = p_trip.city_id);
 end
 $$;
 
-comment on function core.engine_question(core.trip, float8[], float8) is
-'Build the route engine''s request for the walks that core.find_walks would find: the trip, its time, the network version and the aversions to search.';
-grant execute on function core.engine_question(core.trip, float8[], float8) to saferoute_api;
+comment on function core.engine_question(core.trip, core.walk_wish) is
+'Build the route engine''s request for the walks that core.find_walks would find: the trip, its time, the network version and the aversions to search. The rest of the request is for core.engine_offer.';
+grant execute on function core.engine_question(core.trip, core.walk_wish) to saferoute_api;

@@ -2,23 +2,13 @@ create or replace function routing.format_departures(p_questions json, p_found j
 language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-declare
-    v_city core.cities;
-    v_trips core.trip[];
-    v_walks core.found_walk[];
 begin
-    select array_agg(t order by q.n), array_agg(f.walk order by q.n)
-    into v_trips, v_walks
-    from json_array_elements(p_questions) with ordinality as q (question, n)
-    cross join lateral json_populate_record(null::core.trip, q.question) as t
-    left join lateral core.fitting_walks(
-        array(select w from json_populate_recordset(null::core.found_walk, p_found -> (q.n::integer - 1)) as w),
-        core.departure_aversions(), (q.question ->> 'max_detour')::float8) as f on true;
-    v_city := core.city_of_version(v_trips[1].city_id, p_questions -> 0 ->> 'version');
-    if v_city.city_id is null then
-        return null;
-    end if;
-    return core.format_departures(v_city, v_trips, v_walks);
+    return (
+        select core.format_departures((array_agg(c.city))[1], array_agg(c.offer order by q.n))
+        from rows from (json_array_elements(p_questions), json_array_elements(p_found)) with ordinality as q (question, walks, n)
+        cross join lateral core.engine_offer(q.question, q.walks) as c
+        having bool_and((c.city).city_id is not null)
+    );
 end
 $$;
 

@@ -14,7 +14,7 @@ begin
         return null;
     end if;
     return (
-        select jsonb_agg(core.engine_question(t, core.departure_aversions(), v_wish.max_detour) order by t.depart_at)
+        select jsonb_agg(core.engine_question(t, v_wish) order by t.depart_at)
         from unnest(core.departures(v_trip, v_wish.stops, core.check_hours((p_arguments ->> 'hours')::integer))) as t
     );
 end

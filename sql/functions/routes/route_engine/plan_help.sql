@@ -26,7 +26,7 @@ begin
                 v_trip := null;
         end;
         v_questions := array_append(v_questions, case
-            when v_trip.city_id = v_trip.to_city_id then core.engine_question(v_trip, v_wish.aversions, v_wish.max_detour)
+            when v_trip.city_id = v_trip.to_city_id then core.engine_question(v_trip, v_wish)
         end || case
             -- Without crime data, core.routes_without_risk needs the shortest walk too.
             when core.city_data_period(v_trip.city_id) is null then jsonb_build_object('aversions', v_wish.aversions || 0::float8)

@@ -14,7 +14,7 @@ begin
     if v_trip.city_id is distinct from v_trip.to_city_id then
         return null;
     end if;
-    return core.engine_question(v_trip, v_wish.aversions, v_wish.max_detour) || jsonb_build_object('guidance', v_wish.guidance);
+    return core.engine_question(v_trip, v_wish);
 end
 $$;
 
