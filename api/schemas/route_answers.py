@@ -42,7 +42,9 @@ _CAUTION = one_of(
     *("step_free_unknown", "step_free_old_map", "step_free_carriageway"),
     *("inside_keep_away", "approaches_keep_away"),
 )
-_ADVANTAGE = one_of("less_crime", "slightly_less_crime", "less_isolation", "less_traffic")
+_ADVANTAGE = one_of(
+    "less_crime", "slightly_less_crime", "less_isolation", "less_traffic", "more_step_free"
+)
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
 _ANALYSIS: dict[str, Any] = {
     "analysis_id": ID,
@@ -98,6 +100,7 @@ COMPONENTS: dict[str, Schema] = {
                 warning=nullable(TEXT),
                 cautions=list_of(_CAUTION),
                 advantages=list_of(_ADVANTAGE),
+                advantages_over_previous=list_of(_ADVANTAGE),
                 aversion=NUMBER,
                 aversions=list_of(NUMBER),
                 best_for=NUMBER,

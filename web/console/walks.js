@@ -135,7 +135,17 @@ function gains(walk, shortest) {
   if (walk.advantages.includes("less_traffic")) {
     found.push(t("avoids_traffic"));
   }
+  if (walk.advantages.includes("more_step_free")) {
+    found.push(t("more_step_free"));
+  }
   return found;
+}
+
+/** Return a sentence that says why a third route is worth more than the second. @param {any} walk @param {any[]} features */
+function gainOverPrevious(walk, features) {
+  const place = features.findIndex(({ properties }) => properties === walk);
+  const names = (walk.advantages_over_previous ?? []).map((/** @type {string} */ name) => t(`gain_${name}`));
+  return place > 1 && names.length ? t("over_previous", { label: label(features[place - 1].properties), gains: list(names) }) : "";
 }
 
 /** Return a sentence for each end of the routes that is far from what was asked, or behind an obstacle. @param {any} answer @returns {string[]} */
@@ -180,7 +190,8 @@ export function facts(walk, answer) {
   const warned = [...warnings(walk), ...distantEnds(answer)];
   const details = walk === shortest ? [] : gains(walk, shortest);
   // A walk with more crime shows at once everything that it avoids in return.
-  const gain = details.splice(0, walk.exposure > shortest.exposure ? details.length : 1).join(" ");
+  const shown = details.splice(0, walk.exposure > shortest.exposure ? details.length : 1);
+  const gain = [...shown, gainOverPrevious(walk, answer.features)].join(" ").trim();
   const isOnlyWalk =
     answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && !walk.cautions.includes("fast_road");
   if (isOnlyWalk) {

@@ -184,7 +184,10 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         if not covered:
             answer.update(start_distance_m=60, end_distance_m=200, end_obstacle="closed")
             answer.update(is_start_distant=True, is_end_distant=True)
-        await route.fulfill(json={**answer, "features": [shortest, safest]})
+        between = [{**safest, "properties": safest["properties"] | {"label": "balanced"}}]
+        safest["properties"]["advantages_over_previous"] = ["less_isolation", "less_traffic"]
+        features = [shortest, *(between if covered == 1 else []), safest]
+        await route.fulfill(json={**answer, "features": features})
 
     await page.add_init_script(WITHOUT_WEBGL)
     await page.route("**/safe_routes", offer_a_detour)
@@ -206,6 +209,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await page.reload()
     more = "More reported crime than the shortest. Police data up to Dec 2017."
     gains = "Avoids 300 m of isolated ways. Less exposed to traffic."
+    gains += " Compared with “Balanced”: fewer isolated ways and less traffic."
     await expect(facts).to_have_text([gains, more])
 
 

@@ -6,7 +6,7 @@ as $$
 declare
     v_routes core.offered_walk[] := core.routes_of(p_city, p_trip, p_wish, p_found);
     v_longest_m float8;
-    v_unearned float8[];
+    v_needless float8;
     v_is_known boolean := false;
     v_safer core.offered_walk;
 begin
@@ -28,11 +28,15 @@ begin
         p_wish.max_detour := core.detour_to_cross(p_found, v_routes[cardinality(v_routes)], p_wish.max_detour);
         v_routes := core.routes_of(p_city, p_trip, p_wish, p_found, v_routes);
     end if;
-    -- A walk that does not earn its label gives way to that of a lower aversion, like a walk that is too long.
+    -- A needless detour gives way to the walk of a lower aversion, which takes over its label.
     while p_wish.max_detour is not null loop
-        v_unearned := core.unearned_aversions(v_routes, p_trip.is_dark);
-        exit when v_unearned is null;
-        p_found := array(select w from unnest(p_found) as w where w.aversion <> all(v_unearned));
+        v_needless := core.needless_detour(v_routes, p_trip.is_dark, p_wish.has_usual_aversions);
+        exit when v_needless is null;
+        p_found := array(
+            select w from unnest(p_found) as w
+            inner join unnest(p_found) as n on n.aversion = v_needless
+            where w.aversion = 0 or (w.edge_ids, w.length_m) <> (n.edge_ids, n.length_m)
+        );
         v_routes := core.routes_of(p_city, p_trip, p_wish, p_found, v_routes);
     end loop;
     for v_n in 1..cardinality(v_routes) loop

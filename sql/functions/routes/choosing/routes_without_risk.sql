@@ -10,6 +10,7 @@ declare
     v_shortest core.offered_walk;
     v_cautious core.offered_walk;
     v_meets_traffic boolean;
+    v_is_fitter boolean;
 begin
     if v_routes[1].aversions[1] <> 0 then
         p_wish.aversions := array[0, v_highest];
@@ -20,7 +21,8 @@ begin
     v_shortest.best_for := 0;
     v_meets_traffic := v_shortest.fast_m > 0 or v_shortest.unmarked_crossings <> '{}'
         or core.follows_fast_road(v_shortest.carriageway_m - v_routes[cardinality(v_routes)].carriageway_m);
-    if v_highest = 0 or (p_trip.is_dark or v_meets_traffic) is not true then
+    v_is_fitter := 'more_step_free' = any(core.route_advantages(v_routes[cardinality(v_routes)], v_shortest));
+    if v_highest = 0 or (p_trip.is_dark or v_meets_traffic or v_is_fitter) is not true then
         return array[v_shortest];
     end if;
     foreach v_cautious in array v_routes loop
@@ -36,6 +38,6 @@ end
 $$;
 
 comment on function core.routes_without_risk(core.cities, core.trip, core.walk_wish, core.found_walk[], core.offered_walk[]) is
-'Returns the walks to offer if crime data covers none of p_routes, the result of core.routes_of for the other arguments. These are the shortest walk and, after dark or if that walk meets traffic, also the walk for the highest aversion. p_found must include the shortest walk.';
+'Returns the walks to offer if crime data covers none of p_routes, the result of core.routes_of for the other arguments. These are the shortest walk and the walk for the highest aversion. By day, the second is offered only if the first meets traffic, or is less surely step-free. p_found must include the shortest walk.';
 grant execute on function core.routes_without_risk(core.cities, core.trip, core.walk_wish, core.found_walk[], core.offered_walk[])
 to saferoute_api;

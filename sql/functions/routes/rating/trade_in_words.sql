@@ -24,7 +24,8 @@ begin
                 when v_carriageway_m > 0 then v_carriageway_m || ' m on the carriageway'
             end,
             case when core.crossing_danger(p_route) < core.crossing_danger(p_shortest)
-                then 'unmarked crossings of main roads' end
+                then 'unmarked crossings of main roads' end,
+            case when 'more_step_free' = any(v_gains) then 'ways that may not be step-free' end
         ), ''));
 end
 $$;

@@ -19,6 +19,7 @@ begin
                 when not p_is_brief then p_needs.cautions || core.route_cautions(v_route, v_shortest, p_risky_stretches)
             end,
             'advantages', core.route_advantages(v_route, v_shortest),
+            'advantages_over_previous', core.route_advantages(v_route, p_offer.routes[p_number - 1]),
             'aversion', v_route.aversions[1],
             'aversions', v_route.aversions,
             'best_for', v_route.best_for,

@@ -21,8 +21,8 @@ from (
 select is(core.route_advantages(pg_temp.walk('{}'), pg_temp.walk(t.other::jsonb)), t.gains::text[], 'over ' || t.other)
 from (
     values
-    ('{"exposure_m": 200, "known_m": 799, "isolated_m": 99, "fast_m": 49}', '{}'),
-    ('{"exposure_m": 200, "isolated_m": 100, "fast_m": 50}', '{less_crime,less_isolation,less_traffic}'),
+    ('{"exposure_m": 200, "known_m": 799, "isolated_m": 29, "fast_m": 29}', '{}'),
+    ('{"exposure_m": 200, "isolated_m": 30, "fast_m": 30}', '{less_crime,less_isolation,less_traffic}'),
     ('{"unmarked_crossings": [{"crossing": "unmarked"}]}', '{less_traffic}')
 ) as t (other, gains);
 

@@ -44,7 +44,7 @@ insert into core.risk_tests (city_id, verdict) select
 from core.cities;
 select is(
     pg_temp.safest('label') || pg_temp.safest('advantages') || pg_temp.safest('cautions'),
-    'balanced, cautious[]["unreliable"]', 'a map that failed its test claims no advantage'
+    'shortest, balanced, cautious[]["unreliable"]', 'a map that failed its test justifies no detour'
 );
 select alike(tests.routes(0, 0, 600, 0) ->> 'notice', '%no better than chance%', 'the answer says why');
 select alike(core.risk_at(tests.town_point(0, 0), now()) ->> 'notice', '%than chance%', 'so does the risk of a place');
@@ -62,7 +62,7 @@ select alike(core.risk_at(tests.town_point(0, 0), now()) ->> 'notice', '%too lit
 update core.risk_tests set verdict = 'predicts', kernel_m = 90;
 select pg_temp.make('Short Cut', 3, 0);
 select pg_temp.make('Long Road', 0.93, 0);
-select is(pg_temp.safest('label'), 'balanced, safest', 'a proven map tells the worst street from a bad one');
+select is(pg_temp.safest('label', '{0,3,12}'), 'balanced, safest', 'a proven map tells the worst street from a bad one');
 
 select pg_temp.make('Long Road', 0, 1);
 select is(pg_temp.safest('label'), 'shortest, balanced, safest', 'the worst street sends nobody into a park at night');
