@@ -232,6 +232,7 @@ def _query_parameter(function: Described, parameter: Parameter) -> dict[str, Any
     if schema.get("type") not in ("string", "integer", "number", "boolean"):
         kind = "An array as `{1,2}`." if parameter.type.endswith("[]") else "JSON."
         is_json = parameter.type != "text"
+        kind = f"{schema.get('description', '')} {kind}".lstrip()
         schema = {"type": "string", "description": kind} if is_json else schema_of("text")
     return {
         "name": parameter.name,

@@ -13,6 +13,7 @@ from api.schemas.shapes import (
     SPAN,
     TEXT,
     TIME,
+    about,
     geometry,
     list_of,
     one_of,
@@ -20,7 +21,7 @@ from api.schemas.shapes import (
     ref,
     with_more,
 )
-from api.schemas.types import Schema, nullable
+from api.schemas.types import Schema, nullable, schema_of
 
 _ROUTE = {
     "anyOf": [ref("LineString"), {**TEXT, "description": "An encoded polyline, or GeoJSON text."}]
@@ -30,8 +31,21 @@ _PAGE = {"limit": {"type": "integer", "minimum": 1, "maximum": 100}}
 _POINTS = {"points": {**list_of(ref("Point")), "minItems": 1, "maxItems": 5000}}
 _POSITION = {**list_of(NUMBER), "minItems": 2, "maxItems": 2, "description": "[lon, lat]"}
 _REPORT_ROUTES = list_of(with_more(record(route=_ROUTE), at=TIME))
-_PACE = {"walking_speed_mps": {**NUMBER, "minimum": 0.3, "maximum": 2.5}}
-_NEEDS = {**_PACE, "keep_away": {**list_of(ref("KeepAway")), "maxItems": 10}}
+_PACE = {
+    "walking_speed_mps": about(
+        {**NUMBER, "minimum": 0.3, "maximum": 2.5},
+        "By default 1.33. It sets the durations, and so which ways are still open.",
+    )
+}
+_NEEDS = {
+    **_PACE,
+    "step_free": about(FLAG, "Use no steps, stiles, escalators, raised kerbs or unfit ways."),
+    "keep_away": about(
+        {**list_of(ref("KeepAway")), "maxItems": 10},
+        "A walk enters one of these circles only if it begins, stops or ends there, and then says "
+        "so. They are neither stored nor logged, so send them with every search.",
+    ),
+}
 
 COMPONENTS: dict[str, Schema] = {
     "KeepAway": record(lon=LON, lat=LAT, radius_m={**NUMBER, "minimum": 10, "maximum": 1000}),
@@ -85,14 +99,22 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     },
     "route_safety": {"route": _ROUTE, **_PACE},
     "safe_routes": {
-        "aversions": {
-            **list_of(NUMBER),
-            "minItems": 1,
-            "maxItems": 5,
-            "description": "A list of 1 to 5 numbers.",
-        },
-        "via": {**list_of(_POSITION), "maxItems": 8},
-        "avoid": {**list_of(TEXT), "maxItems": 20},
+        "depart_at": about(TIME, "By default now. It decides risk, darkness and closed gates."),
+        "aversions": about(
+            {**list_of(NUMBER), "minItems": 1, "maxItems": 5},
+            "1 to 5 weights of risk, from 0 to 100: a street costs length * (1 + aversion * risk). "
+            "You get the best walk for each, however long, unless you also set max_detour.",
+        ),
+        "max_detour": about(
+            schema_of("double precision"),
+            "How much longer than the shortest a walk may be. Without aversions, the default is "
+            "0.5, which means 50 %.",
+        ),
+        "via": about({**list_of(_POSITION), "maxItems": 8}, "Places to pass through, in order."),
+        "avoid": about(
+            {**list_of(TEXT), "maxItems": 20},
+            'Names of streets. "unlit streets" means all that the map marks as not lit.',
+        ),
         **_NEEDS,
     },
     "safest_departure": _NEEDS,

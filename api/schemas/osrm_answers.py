@@ -99,6 +99,7 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     "safe_routes": {
         "guidance": {
             "type": ["boolean", "object", "null"],
+            "description": "True, or options: adds turn-by-turn guidance in OSRM's format.",
             "properties": {
                 "profile": one_of(*_PROFILES),
                 "guided": one_of("all", "safest"),

@@ -16,6 +16,7 @@ from api.schemas.shapes import (
     TEXT,
     TIME,
     WHOLE,
+    about,
     by_name,
     feature,
     geometry,
@@ -35,7 +36,10 @@ _ISOLATION: dict[str, Any] = {
     "isolated_stretches": list_of(ref("IsolatedStretch")),
 }
 _TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
-_NEEDS = nullables(METRES, "step_free_unknown_m", "keep_away_m")
+_NEEDS = {
+    "step_free_unknown_m": about(nullable(METRES), "Metres not known to be step-free, if asked."),
+    "keep_away_m": about(nullable(METRES), "Metres inside the circles of keep_away, if given."),
+}
 _CAUTION = one_of(
     *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
     *("unknown", "partly_known", "unreliable", "untested", "more_crime", "slightly_more_crime"),
@@ -44,6 +48,9 @@ _CAUTION = one_of(
 )
 _ADVANTAGE = one_of(
     "less_crime", "slightly_less_crime", "less_isolation", "less_traffic", "more_step_free"
+)
+_SAFER_WALK = record(
+    aversion=NUMBER, length_m=METRES, duration_s=SECONDS, exposure=NUMBER, isolated_m=METRES
 )
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
 _ANALYSIS: dict[str, Any] = {
@@ -96,11 +103,21 @@ COMPONENTS: dict[str, Schema] = {
         geometry("LineString"),
         with_more(
             record(
-                label=nullable(TEXT),
-                warning=nullable(TEXT),
+                label=about(
+                    nullable(TEXT),
+                    "One or more of shortest, balanced and safest. If covered_share is below 0.8, "
+                    "or the city's risk predicts no better than chance, cautious replaces safest.",
+                ),
+                warning=about(
+                    nullable(TEXT),
+                    "The walk's dangers, in English. If it has more exposure than the shortest, "
+                    "this also names what it avoids in return.",
+                ),
                 cautions=list_of(_CAUTION),
-                advantages=list_of(_ADVANTAGE),
-                advantages_over_previous=list_of(_ADVANTAGE),
+                advantages=about(list_of(_ADVANTAGE), "Compared with the shortest walk."),
+                advantages_over_previous=about(
+                    list_of(_ADVANTAGE), "Compared with the walk of the next lower aversion."
+                ),
                 aversion=NUMBER,
                 aversions=list_of(NUMBER),
                 best_for=NUMBER,
@@ -111,7 +128,7 @@ COMPONENTS: dict[str, Schema] = {
                 length_diff_m=nullable(METRES),
                 exposure_diff=nullable(NUMBER),
                 proven_optimal=FLAG,
-                covered_share=SHARE,
+                covered_share=about(SHARE, "The share of the walk that crime data covers."),
                 lit_m=METRES,
                 unlit_m=METRES,
                 light_unknown_m=METRES,
@@ -163,14 +180,8 @@ COMPONENTS: dict[str, Schema] = {
             end_obstacle=nullable(TEXT),
             notice=nullable(TEXT),
             max_detour=nullable(NUMBER),
-            much_safer_walk=nullable(
-                record(
-                    aversion=NUMBER,
-                    length_m=METRES,
-                    duration_s=SECONDS,
-                    exposure=NUMBER,
-                    isolated_m=METRES,
-                )
+            much_safer_walk=about(
+                nullable(_SAFER_WALK), "A walk beyond max_detour that would halve the exposure."
             ),
             features=list_of(ref("Route")),
         ),

@@ -37,6 +37,11 @@ def ref(name: str) -> Schema:
     return {"$ref": f"{SCHEMAS}{name}"}
 
 
+def about(schema: Schema, description: str) -> Schema:
+    """Return the schema with this description."""
+    return {**schema, "description": description}
+
+
 def record(**members: Schema) -> Schema:
     """Return the schema of an object that always has these members."""
     return {"type": "object", "properties": members, "required": [*members]}

@@ -615,7 +615,24 @@ class Properties1(TypedDict):
             "approaches_keep_away",
         ]
     ]
-    advantages: list[Literal["less_crime", "slightly_less_crime", "less_isolation", "less_traffic"]]
+    advantages: list[
+        Literal[
+            "less_crime",
+            "slightly_less_crime",
+            "less_isolation",
+            "less_traffic",
+            "more_step_free",
+        ]
+    ]
+    advantages_over_previous: list[
+        Literal[
+            "less_crime",
+            "slightly_less_crime",
+            "less_isolation",
+            "less_traffic",
+            "more_step_free",
+        ]
+    ]
     aversion: float
     aversions: list[float]
     best_for: float
@@ -1944,7 +1961,26 @@ class Properties(TypedDict):
         ]
     ]
     advantages: NotRequired[
-        list[Literal["less_crime", "slightly_less_crime", "less_isolation", "less_traffic"]]
+        list[
+            Literal[
+                "less_crime",
+                "slightly_less_crime",
+                "less_isolation",
+                "less_traffic",
+                "more_step_free",
+            ]
+        ]
+    ]
+    advantages_over_previous: NotRequired[
+        list[
+            Literal[
+                "less_crime",
+                "slightly_less_crime",
+                "less_isolation",
+                "less_traffic",
+                "more_step_free",
+            ]
+        ]
     ]
     aversion: NotRequired[float]
     aversions: NotRequired[list[float]]
