@@ -39,6 +39,9 @@ begin
         );
         v_routes := core.routes_of(p_city, p_trip, p_wish, p_found, v_routes);
     end loop;
+    if p_wish.has_usual_aversions and cardinality(v_routes) = 3 then
+        v_routes := core.without_near_twin(v_routes);
+    end if;
     for v_n in 1..cardinality(v_routes) loop
         v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]) is true;
     end loop;

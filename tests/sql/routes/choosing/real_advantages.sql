@@ -1,5 +1,5 @@
 -- A longer walk is offered only if it has a real advantage over the one before.
-select plan(13);
+select plan(15);
 
 -- The three ways are 600, 632 and 750 m long.
 select tests.add_town();
@@ -34,18 +34,20 @@ select is(
     pg_temp.offer('{0,3,12}', 0.5), 'shortest Short []; balanced Middle ["less_crime"]; safest Long []',
     'a caller who names the aversions gets a walk for each'
 );
-select is(
-    api.safest_departure(st_x(p), st_y(p), st_x(q), st_y(q), '2030-01-04 23:00Z', 1)::jsonb #> '{departures,0,length_m}',
-    api.safe_routes(st_x(p), st_y(p), st_x(q), st_y(q), '2030-01-04 23:00Z')::jsonb #> '{features,-1,properties,length_m}',
-    'departures are compared by the walk that is offered'
-)
+select
+    is(
+        api.safest_departure(st_x(p), st_y(p), st_x(q), st_y(q), '2030-01-04 23:00Z', 1)::jsonb #> '{departures,0,length_m}',
+        api.safe_routes(st_x(p), st_y(p), st_x(q), st_y(q), '2030-01-04 23:00Z')::jsonb #> '{features,-1,properties,length_m}',
+        'departures are compared by the walk that is offered'
+    )
 from tests.town_point(0, 0) as p, tests.town_point(600, 0) as q;
-select is(
-    api.safe_routes(
-        st_x(p), st_y(p), st_x(q), st_y(q), '2030-01-04 23:00Z', guidance => '{"profile": "safest", "alternatives": false}'
-    ) #>> '{features,0,properties,steps,0,street}',
-    'Middle', 'the profile "safest" gets that walk too'
-)
+select
+    is(
+        api.safe_routes(
+            st_x(p), st_y(p), st_x(q), st_y(q), '2030-01-04 23:00Z', guidance => '{"profile": "safest", "alternatives": false}'
+        ) #>> '{features,0,properties,steps,0,street}',
+        'Middle', 'the profile "safest" gets that walk too'
+    )
 from tests.town_point(0, 0) as p, tests.town_point(600, 0) as q;
 
 select pg_temp.make('Long', 0.39);
@@ -78,5 +80,14 @@ select pg_temp.make(s, null) from unnest('{Short,Middle,Long}'::text[]) as s;
 update core.road_links set quiet_penalty = 0.1
 where edge_id % 10 = 1;
 select is(pg_temp.offer(), 'shortest, cautious Short []', 'without crime data, a mere preference is no advantage');
+
+-- This way is 649 m long, and so 17 m longer than the middle one.
+select tests.add_street(6, 'Twin', 0, 0, 300, -124);
+select tests.add_street(7, 'Twin', 300, -124, 600, 0);
+select pg_temp.make(s, 0.9) from unnest('{Short,Long}'::text[]) as s;
+select pg_temp.make('Middle', 0.1);
+select pg_temp.make('Twin', 0.091);
+select alike(pg_temp.offer('{0,3,12}'), '%; balanced Middle %; safest Twin ["slightly_less_crime"]', 'the search finds both');
+select is(pg_temp.offer(), 'shortest Short []; balanced, safest Twin ["less_crime"]', 'the better twin stands for both');
 
 select * from finish();
