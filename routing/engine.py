@@ -186,6 +186,11 @@ class Engine:
                     break
             if wanted == 0 and is_limited:
                 longest = (1 + asked["max_detour"]) * found[0]["length_m"]
+        # As in core.choose_walks, search again for the dark if an offered walk ends after sunset.
+        daylight_m = asked.get("daylight_m") or math.inf
+        if not trip.is_dark and any(daylight_m < w["length_m"] <= longest for w in found.values()):
+            dark = self._walks(request, asked | {"is_dark": True})
+            return dark and [walk | {"is_dark": True} for walk in dark]
         return list(found.values())
 
     def _pieces(self, trip: _Trip, aversion: float) -> list[Piece] | None:

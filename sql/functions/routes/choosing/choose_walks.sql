@@ -5,23 +5,19 @@ language plpgsql stable parallel safe security invoker
 as $$
 declare
     v_routes core.offered_walk[] := core.routes_of(p_city, p_trip, p_wish, p_found);
-    v_longest_m float8;
     v_needless float8;
     v_is_known boolean := false;
     v_safer core.offered_walk;
 begin
-    if p_trip.is_dark is not true then
-        for v_n in 1..cardinality(v_routes) loop
-            v_longest_m := greatest(v_longest_m, v_routes[v_n].length_m);
-        end loop;
-        -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
-        -- walk turns out to end after sunset. For a detour of 30 km, that takes seconds and can fail with 503.
-        p_trip := core.with_darkness(p_trip, array[st_startpoint(v_routes[1].line)], v_longest_m);
-        if p_trip.is_dark then
+    -- The plan only estimated the length. If a walk turns out to end after sunset, search again for the dark. The route
+    -- engine has already done so. The lamps need no second look, because they count as lit until the twilight ends.
+    for v_n in 1..cardinality(v_routes) loop
+        if p_trip.is_dark is not true and v_routes[v_n].length_m > p_trip.daylight_m then
+            p_trip.is_dark := true;
             p_found := core.find_walks(p_trip, p_wish.aversions, p_wish.max_detour);
             v_routes := core.routes_of(p_city, p_trip, p_wish, p_found);
         end if;
-    end if;
+    end loop;
     -- The usual limit on detours must not lead anybody across a road at crossing=no.
     if p_wish.max_detour = core.usual_detour()
         and core.forbidden_crossings(v_routes[cardinality(v_routes)].unmarked_crossings) > 0 then

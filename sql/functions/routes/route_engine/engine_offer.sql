@@ -10,6 +10,8 @@ declare
 begin
     -- A search that was planned just before an upgrade has no pace.
     v_trip.speed_mps := coalesce(v_trip.speed_mps, core.walking_speed());
+    -- The engine marks the walks of a second search, which it makes if the first one exceeds daylight_m.
+    v_trip.is_dark := v_trip.is_dark or p_found -> 0 -> 'is_dark' is not null;
     select
         q.*, c as city,
         array(select w from json_populate_recordset(null::core.found_walk, p_found) as w) as walks

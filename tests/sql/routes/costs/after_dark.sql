@@ -1,6 +1,6 @@
 -- After dark, routing penalises isolated paths, such as those through woods. Also, a walk must not prefer a street just
 -- because it has no crime data.
-select plan(30);
+select plan(31);
 
 -- Sunset in Washington on 25 December is at 16:52, and in Sydney on 21 June at 16:54.
 select results_eq(
@@ -15,6 +15,10 @@ select results_eq(
 select ok(not core.is_dark(st_point(18.96, 69.65), '2026-06-21 00:45+02'), 'midnight in a polar summer is not dark');
 select ok(core.is_dark(st_point(18.96, 69.65), '2026-12-21 11:45+01'), 'noon in a polar winter is dark');
 select ok(core.is_dark(st_point(-77.04, 38.9), '2026-12-25 16:30-05', '40 minutes'), 'a walk that starts before sunset and ends after it counts as dark');
+select ok(
+    core.is_dark(st_point(25.73, 66.5), '2026-06-04 23:00+03', '5 hours'),
+    'a walk through a short night at the polar circle counts as dark, although it ends after sunrise'
+);
 
 -- Town Road has some crime. Wood Trail has none and is a little longer.
 select tests.add_town();
