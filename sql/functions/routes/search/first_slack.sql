@@ -1,17 +1,16 @@
-create or replace function core.first_slack(
-    p_from_at point, p_to_at point, p_aversion float8, p_circles circle[], p_known_m float8
-) returns float8
+create or replace function core.first_slack(p_hop core.hop, p_aversion float8, p_circles circle[], p_known_m float8)
+returns float8
 language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_distance_m constant float8 := p_from_at <-> p_to_at;
+    v_distance_m constant float8 := p_hop.from_at <-> p_hop.to_at;
     v_depth_m float8 := 0;
     v_circle circle;
 begin
     foreach v_circle in array p_circles loop
         v_depth_m := greatest(
-            v_depth_m, radius(v_circle) - least(p_from_at <-> center(v_circle), p_to_at <-> center(v_circle)));
+            v_depth_m, radius(v_circle) - least(p_hop.from_at <-> center(v_circle), p_hop.to_at <-> center(v_circle)));
     end loop;
     -- Without circles, this formula was the fastest of six that were tried on 80 walks of 2 km in Porto, although they
     -- differed little. A walk may leave a circle on its far side and come back, unless the trip is very short.
@@ -22,8 +21,8 @@ begin
 end
 $$;
 
-comment on function core.first_slack(point, point, float8, circle[], float8) is
-'Returns the detour in metres that the first ellipse of core.least_cost_walk allows, between points that may lie in '
+comment on function core.first_slack(core.hop, float8, circle[], float8) is
+'Returns the detour in metres that the first ellipse of core.least_cost_walk allows, for a hop that may end in '
 'circles to keep away from (metres of the UTM zone). p_known_m is the length of the walk for another aversion, or 0. '
 'The result affects only the speed of the search.';
-grant execute on function core.first_slack(point, point, float8, circle[], float8) to saferoute_api;
+grant execute on function core.first_slack(core.hop, float8, circle[], float8) to saferoute_api;
