@@ -10,8 +10,7 @@ declare
     v_from_end float8;
 begin
     -- Vertex 0 stands for everything outside the searched area, so reaching it counts as reaching very many vertices.
-    select count(*) + v_far * count(*) filter (where d.node = 0),
-        bool_or(e.highway ~ '^(residential|living_street|unclassified|road|tertiary|secondary|primary|trunk)')
+    select count(*) + v_far * count(*) filter (where d.node = 0), bool_or(core.is_street_for_cars(e.highway))
     into v_from_start, v_has_street
     from pgr_drivingdistance(v_query, -1, v_far, false) as d
     left join core.road_edges as e on e.edge_id = d.edge;
@@ -22,5 +21,5 @@ end
 $$;
 
 comment on function core.is_locked_in(text, core.hop, core.time_window) is
-'Returns whether the walker is locked in at the start, for example in a closed park. Call it when the arcs (core.path_arcs) contain no route to the destination. The walker counts as locked in if fewer vertices can be reached from the start than from the destination, and the start either is on a closed way or reaches no street with cars.';
+'Returns whether the walker is locked in at the start, for example in a closed park. Call it when the arcs (core.path_arcs) contain no route to the destination. The walker counts as locked in if fewer vertices can be reached from the start than from the destination, and the start either is on a closed way or reaches no street for cars.';
 grant execute on function core.is_locked_in(text, core.hop, core.time_window) to saferoute_api;

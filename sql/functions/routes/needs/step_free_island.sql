@@ -15,7 +15,7 @@ begin
     loop
         select
             v_island || array_agg(e.edge_id), array_agg(e.source) || array_agg(e.target),
-            bool_or(e.highway ~ '^(residential|living_street|unclassified|road|tertiary|secondary|primary|trunk)')
+            bool_or(core.is_street_for_cars(e.highway))
         into v_island, v_corners, v_has_street
         from core.road_edges as e
         where e.edge_id = any(v_next) and not core.is_step_barrier(e);
