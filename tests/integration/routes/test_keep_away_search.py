@@ -1,4 +1,4 @@
-"""The search in PostgreSQL writes circles into its query: their prices, and their privacy."""
+"""The search in PostgreSQL writes circles into its query: no log may show them."""
 
 import json
 from collections.abc import Iterator
@@ -95,20 +95,3 @@ def test_a_search_that_times_out_at_any_moment_logs_no_circle(
     log = server.server.log.read_text()
     assert "api.safe_routes" in log
     assert not shows_house(admin, log)
-
-
-@pytest.mark.parametrize("radius_m", [10, 150, 1000])
-def test_the_query_prices_arcs_like_segments(admin: psycopg.Connection, radius_m: int) -> None:
-    circle = f"<(0,0),{radius_m}>"
-    [[expression]] = admin.execute("select core.arc_surcharge(%s)", [circle])
-    rows = admin.execute(f"""
-        select {expression}, coalesce(s.surcharge_m, 0)
-        from generate_series(-1100, 1100, 20) as x
-        cross join unnest(array[0, 4, 90, 700]) as y
-        cross join unnest(array[point(0, 0), point(9, 0), point(30, -40), point(400, 0)]) as step
-        cross join lateral (select point(x, y) as source_at, point(x, y) + step as target_at) as a
-        cross join lateral (select source_at <-> target_at as length_m) as l
-        left join core.segment_in_circle(source_at, target_at, '{circle}') as s on true
-    """).fetchall()
-    quick, exact = zip(*rows, strict=True)
-    assert quick == pytest.approx(exact, rel=0.002, abs=1e-6)

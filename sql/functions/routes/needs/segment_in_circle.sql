@@ -32,6 +32,6 @@ $$;
 comment on function core.segment_in_circle(point, point, circle) is
 'Measures the part of a straight segment that lies in a circle, and returns no row if there is none. In surcharge_m, '
 'a metre at the rim costs as much as 10 more metres at the highest risk, and twice that at half the radius. No segment '
-'counts as nearer than 5 m. core.arc_surcharge and routing/restrictions.py have the same formula. The function '
-'sets no search_path, so that PostgreSQL can inline it.';
+'counts as nearer than 5 m. routing/restrictions.py has the same formula. The function sets no search_path, '
+'so that PostgreSQL can inline it.';
 grant execute on function core.segment_in_circle(point, point, circle) to saferoute_api;
