@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_walk constant core.found_walk := core.most_cautious_walk(p_found);
-    v_shortest_m constant float8 := (select min(w.length_m) from unnest(p_found) as w);
+    v_shortest_m constant float8 := (select min(w.length_m) from unnest(p_found) as w where w.aversion = 0);
 begin
     if core.forbidden_crossings(core.walk_crossings(v_walk.edge_ids, v_walk.from_fractions, v_walk.to_fractions))
         >= core.forbidden_crossings(p_route.unmarked_crossings) then

@@ -9,12 +9,12 @@ cross join lateral (
     from unnest(p_found) as w
     where w.aversion <= a.aversion
         and case when p_max_detour is null then w.aversion = a.aversion
-                else w.aversion = 0 or w.length_m <= (1 + p_max_detour) * (select min(s.length_m) from unnest(p_found) as s) end
+                else w.length_m <= (1 + p_max_detour) * (select min(s.length_m) from unnest(p_found) as s where s.aversion = 0) end
     order by w.aversion desc
     limit 1
 ) as f
 $$;
 
 comment on function core.fitting_walks(core.found_walk[], float8[], float8) is
-'Choose the route to offer for each requested risk aversion. Among the routes that are at most 1 + p_max_detour times as long as the shortest, it takes the route with the highest aversion that does not exceed the requested aversion. If p_max_detour is null, length is not limited. The function sets no search_path, so that PostgreSQL can inline it.';
+'Choose the route to offer for each requested risk aversion. Among the routes that are at most 1 + p_max_detour times as long as that for aversion 0, it takes the route with the highest aversion that does not exceed the requested aversion. If p_max_detour is null, length is not limited. The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.fitting_walks(core.found_walk[], float8[], float8) to saferoute_api;
