@@ -97,7 +97,6 @@ begin
         v_length_m := v_length_m + v_leg.length_m;
         v_exposure_m := v_exposure_m + v_leg.length_m * v_leg.risk;
         v_known_m := v_known_m + v_leg.length_m * v_leg.is_known::integer;
-        v_night_penalty_m := v_night_penalty_m + v_leg.length_m * v_leg.night_penalty;
         v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_leg.length_m * v_leg.is_fast::integer, v_fast_m);
         v_lines := array_append(v_lines, v_leg.geom);
         if v_leg.is_lit is not null then
@@ -113,6 +112,7 @@ begin
         end if;
         if v_leg.isolation > 0 then
             v_isolated_m := v_isolated_m + v_leg.length_m * v_leg.isolation;
+            v_night_penalty_m := v_night_penalty_m + v_leg.length_m * v_leg.night_penalty;
             v_isolated := v_isolated || (
                 v_length_m - v_leg.length_m, v_leg.length_m, v_leg.length_m * v_leg.isolation, v_leg.street,
                 v_leg.isolation_reason, v_leg.geom

@@ -5,16 +5,22 @@ language plpgsql immutable parallel safe security invoker
 as $$
 declare
     v_least_m constant float8 := 10;
+    v_turn core.turn;
     v_has_steps boolean;
     v_is_private boolean;
     v_risky_m float8;
 begin
-    select
-        bool_or(t.street = 'the steps' or t.passage in ('steps', 'stile', 'ladder', 'escalator')),
-        bool_or(t.privacy in ('way', 'gate')),
-        (select sum(s.to_m - s.from_m) from json_to_recordset(p_risky_stretches) as s (from_m float8, to_m float8))
-    into v_has_steps, v_is_private, v_risky_m
-    from unnest(p_route.turns) as t;
+    -- A loop costs less than starting a query.
+    foreach v_turn in array coalesce(p_route.turns, '{}') loop
+        v_has_steps := v_has_steps or v_turn.street = 'the steps'
+            or v_turn.passage in ('steps', 'stile', 'ladder', 'escalator');
+        v_is_private := v_is_private or v_turn.privacy in ('way', 'gate');
+    end loop;
+    if p_risky_stretches::text <> '[]' then
+        v_risky_m := (
+            select sum(s.to_m - s.from_m) from json_to_recordset(p_risky_stretches) as s (from_m float8, to_m float8)
+        );
+    end if;
     return array_remove(array[
         case when v_has_steps then 'steps' end,
         case when core.forbidden_crossings(p_route.unmarked_crossings) > 0 then 'forbidden_crossing' end,
