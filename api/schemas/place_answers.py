@@ -13,6 +13,7 @@ from api.schemas.shapes import (
     one_of,
     record,
     ref,
+    with_more,
 )
 from api.schemas.types import Schema, nullable
 
@@ -39,22 +40,25 @@ COMPONENTS: dict[str, Schema] = {
         local_time=LOCAL,
         **nullables(TEXT, "emergency_number", "notice"),
         places=list_of(
-            record(
-                kind=one_of(
-                    *("police", "hospital", "pharmacy", "station", "shop", "bar"),
-                    *("restaurant", "hotel"),
+            with_more(
+                record(
+                    kind=one_of(
+                        *("police", "hospital", "pharmacy", "station", "shop", "bar"),
+                        *("restaurant", "hotel"),
+                    ),
+                    lon=LON,
+                    lat=LAT,
+                    status=one_of("open", "unknown"),
+                    open_until=nullable(LOCAL),
+                    **nullables(TEXT, "name", "address", "opening_hours"),
+                    length_m=METRES,
+                    duration_s=SECONDS,
+                    start_distance_m=METRES,
+                    end_distance_m=METRES,
+                    **nullables(TEXT, "start_obstacle", "end_obstacle"),
+                    walk=ref("Route"),
                 ),
-                lon=LON,
-                lat=LAT,
-                status=one_of("open", "unknown"),
-                open_until=nullable(LOCAL),
-                **nullables(TEXT, "name", "address", "opening_hours"),
-                length_m=METRES,
-                duration_s=SECONDS,
-                start_distance_m=METRES,
-                end_distance_m=METRES,
-                **nullables(TEXT, "start_obstacle", "end_obstacle"),
-                walk=ref("Route"),
+                wheelchair=one_of("yes", "limited", "no", "unknown"),
             )
         ),
     ),

@@ -101,6 +101,7 @@ class Rules:
     narrow: TagSet
     unfit_for_wheels: TagSet
     fit_for_wheels: TagSet
+    difficult_for_wheels: TagSet
     smooth: TagSet
     doubtful_for_wheels: TagSet
     no_entrance: Values
@@ -120,6 +121,8 @@ class Rules:
     highest_kerb_m: float
     narrowest_passage_m: float
     ample_passage_m: float
+    steepest_slope_percent: float
+    gentle_slope_percent: float
     longest_underpass_m: float
     longest_busy_underpass_m: float
     expressway_kmh: float

@@ -9,7 +9,21 @@ import { unmetWishes, wishes } from "./wishes.js";
 import { distance, minutes, reason, t } from "./words.js";
 
 /** @param {any} place An entry of help_nearby. */
-function entry({ name, kind, lon, lat, address, status, open_until, length_m, duration_s, walk, start_obstacle, end_obstacle }) {
+function entry({
+  name,
+  kind,
+  lon,
+  lat,
+  address,
+  status,
+  open_until,
+  length_m,
+  duration_s,
+  walk,
+  start_obstacle,
+  end_obstacle,
+  wheelchair,
+}) {
   // Nearly every walk is partly unknown, and saying so in each entry would bury the known barriers.
   const cautions = walk.properties.cautions.filter((caution) => caution !== "step_free_unknown");
   const warning = unmetWishes({ ...walk.properties, cautions }, { start_obstacle, end_obstacle }).join(" ");
@@ -26,6 +40,7 @@ function entry({ name, kind, lon, lat, address, status, open_until, length_m, du
     make("span", {}, `${minutes(duration_s)} · ${distance(length_m)}`),
     make("span", { class: "soft" }, [name && t(`nearby_${kind}`), address].filter(Boolean).join(" · ")),
     make("span", { class: status === "open" ? "open" : "soft" }, status === "open" ? open : t("open_unknown")),
+    wheelchair === "yes" && !end_obstacle ? make("span", { class: "open" }, t("nearby_accessible")) : null,
     warning ? make("span", { class: "unmet" }, warning) : null,
   );
   return make("li", {}, link);

@@ -154,7 +154,9 @@ function distantEnds({ is_start_distant, is_end_distant, start_distance_m, end_d
     is_start_distant && t("begins_away", { distance: distance(start_distance_m) }),
     Boolean(start_obstacle) && start_obstacle !== "steps" && t("begins_behind"),
     is_end_distant && t("ends_away", { distance: distance(end_distance_m) }),
-    Boolean(end_obstacle) && end_obstacle !== "steps" && t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
+    Boolean(end_obstacle) &&
+      !["steps", "inaccessible", "partly_accessible"].includes(end_obstacle) &&
+      t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
   ].filter((sentence) => sentence !== false);
 }
 

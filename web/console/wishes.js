@@ -27,6 +27,8 @@ export function unmetWishes(walk, { needsSteps = false, start_obstacle, end_obst
     (preference("avoidSteps") || preference("stepFree")) && (needsSteps || has("steps")) && t("has_steps"),
     start_obstacle === "steps" && t("begins_steps"),
     end_obstacle === "steps" && t("ends_steps"),
+    end_obstacle === "inaccessible" && t("ends_inaccessible"),
+    end_obstacle === "partly_accessible" && t("ends_partly_accessible"),
     has("step_free_carriageway") && t("step_free_carriageway"),
     has("step_free_old_map") && t("step_free_old_map"),
     has("step_free_unknown") && t("step_free_unknown", { distance: distance(Math.max(10, walk.step_free_unknown_m)) }),

@@ -2071,6 +2071,7 @@ class Place(TypedDict):
     start_obstacle: str | None
     end_obstacle: str | None
     walk: Route
+    wheelchair: NotRequired[Literal["yes", "limited", "no", "unknown"]]
 
 
 class HelpNearby(TypedDict):

@@ -1,6 +1,7 @@
 """Decide from an OSM object's tags whether it is a way into a place, or stands in the way."""
 
 from ops.loading.places.tags import Drawing, Tags
+from ops.loading.streets import steps
 from ops.loading.tag_rules import Rules
 
 _HOURS = ("opening_hours", "access:conditional", "foot:conditional", "locked:conditional")
@@ -31,6 +32,29 @@ def entrance(tags: Tags, rules: Rules) -> str | None:
     if tags.get("locked") == "yes":
         return None
     return "other" if _is_public(tags, rules) and kind != "secondary" else "private"
+
+
+def wheelchair(tags: Tags, rules: Rules, *, is_door: bool) -> str | None:
+    """Return whether wheels get in at a door, or into a place: "yes", "limited", "no" or None."""
+    if not is_door:
+        # The width or the surface of a place says nothing about its door.
+        tags = {
+            key.removeprefix("entrance:"): value
+            for key, value in tags.items()
+            if key.startswith(("wheelchair", "step_count", "ramp:", "door", "entrance:"))
+        }
+    # A mapper's verdict outweighs the details, because a single step may have a portable ramp.
+    if rules.doubtful_for_wheels.matches_part({"wheelchair": tags.get("wheelchair", "")}):
+        return "limited"
+    if not rules.fit_for_wheels.matches(tags):
+        if steps.barrier(tags, rules):
+            return "no"
+        if steps.is_doubtful(tags, rules):
+            return "limited"
+        if not rules.wheelchair_ramp.matches(tags):
+            return None
+    # A door for the staff must not draw visitors away from the main one.
+    return "yes" if not is_door or _is_public(tags, rules) else None
 
 
 def is_open_gate(tags: Tags, rules: Rules) -> bool:

@@ -22,7 +22,7 @@ from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
 from ops.loading.tag_rules import Rules
 
-READER = 6
+READER = 7
 """The version of the code that reads places. Increase it if a change yields different places from
 the same file, so that the next import reads the file again.
 """
@@ -132,6 +132,8 @@ def _object_rows(
     if found.is_node:
         if rank := access.entrance(tags, rules):
             yield _shape_row(found.wkb, False, "entrances", rank)
+            if verdict := access.wheelchair(tags, rules, is_door=True):
+                yield _shape_row(found.wkb, False, "wheelchair", verdict, "door")
         if access.is_open_gate(tags, rules):
             yield _shape_row(found.wkb, False, "barriers", "gate")
     elif found.is_area and tags.get("building") == "train_station":
@@ -143,6 +145,12 @@ def _object_rows(
     postcode = tags.get("addr:postcode", "").strip()[:100] or None
     if not (drawing or kind or house_number or postcode):
         return
+    if verdict := access.wheelchair(tags, rules, is_door=False):
+        if area == ("buildings", "building"):
+            yield _shape_row(found.wkb, True, "wheelchair", verdict, "building")
+        # An entrance may have a name, but its tags describe only that one door.
+        if kind and not (kind == "place" and "entrance" in tags):
+            yield _shape_row(found.wkb, found.is_area, "wheelchair", verdict, "place")
     if second := second_address(tags):
         yield found.wkb, found.is_area, *[None] * 5, *second, None, None, *Schedule(), postcode
     help_kind = osm_tags.help_kind(tags, kind) if kind else None

@@ -31,6 +31,7 @@ class Way(NamedTuple):
     has_separate_sidewalk: bool = False
     step_barrier: str | None = None
     is_step_free_known: bool = False
+    is_difficult: bool = False
     conveyance: str | None = None
     lamp_hours: str | None = None
 
@@ -64,6 +65,11 @@ class Area:
     """This replaces `entry` if the grounds turn out to have no fence and no gate."""
     is_enclosed: bool = False
     is_solid: bool = False
+    is_steps: bool = False
+    obstacles: list[Any] = field(default_factory=list)
+    """The shapes of the buildings, ponds and fences on a square, in degrees."""
+    steps: list[Any] = field(default_factory=list)
+    """The shapes on a square that stop only wheels."""
 
 
 class Lines:

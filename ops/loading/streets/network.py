@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import cast
+from typing import Any, cast
 
 import numpy as np
 
@@ -53,6 +53,7 @@ class Ways:
     ways_read: int
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
+    dividers: Sequence[Any] = ()
 
 
 @dataclass(frozen=True)
@@ -76,7 +77,7 @@ class Streets:
     component: Integers
     access: estates.Access
     step_barrier: Integers
-    """For each edge at a node that stops wheels, the index in `steps.BARRIERS`; otherwise 0."""
+    """For each edge, the index in `steps.BARRIERS` of a barrier that its way lacks, or 0."""
     lift_ends: Integers
     gates: dict[int, TimedTags]
     """Vertices that are closed at some hours."""
@@ -142,7 +143,7 @@ def _ways(reader: MapReader) -> Ways:
 
     ways, crossed_nodes, crossed_places = list(lines.ways), [], []
     free_id = squares.FIRST_ADDED_ID + len(node)
-    for key, area in enumerate(reader.areas):
+    for area in reader.areas:
         if area.way and all(is_walked[number] for number in area.lines):
             outline = [np.arange(start[number], start[number + 1]) for number in area.lines]
             positions = np.concatenate([*outline, np.zeros(0, np.int64)])
@@ -150,18 +151,17 @@ def _ways(reader: MapReader) -> Ways:
             entrances = entrances[np.unique(node[positions[entrances]], return_index=True)[1]]
             if len(entrances):
                 border = [lonlat[part] for part in outline]
-                pairs, added = squares.paths(
-                    border,
-                    entrances,
-                    reader.obstacles.get(key, []),
-                    is_open=squares.is_square(area.way),
-                )
+                level, over_steps, added = squares.paths(border, entrances, area)
+                pairs = np.concatenate((level, over_steps))
                 ids = np.append(node[positions], free_id + np.arange(len(added)))
                 free_id += len(added)
                 crossed_nodes.append(ids[pairs.ravel()])
                 crossed_places.append(np.vstack((*border, added))[pairs.ravel()])
                 osm_way_id = cast(Way, lines.ways[area.lines[0]]).osm_way_id
-                ways.extend([area.way._replace(osm_way_id=osm_way_id)] * len(pairs))
+                path = area.way._replace(osm_way_id=osm_way_id)
+                ways += [path] * len(level) + [path._replace(step_barrier="steps")] * len(
+                    over_steps
+                )
     keep = is_walked[line]
     ways_drawn = np.concatenate((line[keep], np.repeat(np.arange(len(sizes), len(ways)), 2)))
     is_used = np.bincount(ways_drawn, minlength=len(ways)) > 0
@@ -183,6 +183,7 @@ def _ways(reader: MapReader) -> Ways:
         ways_read=reader.ways_read,
         rejected=reader.rejected,
         surroundings=list(_surroundings(reader, lonlat, start)),
+        dividers=reader.dividers,
     )
 
 
@@ -299,6 +300,7 @@ def cut(ways: Ways, rules: Rules) -> Streets:
     )
     if not len(edges.way):
         raise OperatorError("the map holds no walkable way that is open to the public")
+    restrictions.bar_difficult(edges, ways.ways, ways.dividers, access, step_barrier)
 
     where, vertex = numbered(edges.ends.ravel())
     source, target = vertex.reshape(-1, 2).T

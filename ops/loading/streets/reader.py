@@ -46,8 +46,8 @@ class MapReader:
         """Ferry routes, main roads, and roads that are not walkable. Each item is the line's index
         in `lines`, and a `Surrounding` whose shape is filled in later.
         """
-        self.obstacles: dict[int, list[Any]] = {}
-        """The buildings, ponds and fences on each square, keyed by its index in `areas`."""
+        self.dividers: list[Any] = []
+        """The shapes of the walls and steps that reach across a square."""
         self.ways_read = 0
         """The number of streets read, walkable or not."""
         self._file = file
@@ -88,9 +88,9 @@ class MapReader:
         self.ways_read = len(self._versions)
         self._versions.clear()
         self._read_outlines(handlers)
-        keys = ("building", "barrier", *self._rules.obstacle)
+        keys = ("building", "barrier", *self._rules.obstacle, *self._rules.steps)
         solid = self._entities(osmium.osm.WAY, osmium.filter.KeyFilter(*keys), *handlers)
-        self.obstacles = obstacles.on_squares(self.areas, self.lines, solid, self._rules)
+        self.dividers = obstacles.add_to_squares(self.areas, self.lines, solid, self._rules)
         # Free the indexes now, because building the network is the peak of the import's memory.
         self._line_of.clear()
         self._table.clear()
@@ -106,7 +106,7 @@ class MapReader:
             "shop", "addr:housenumber", *self._rules.staffed, *self._barrier_keys
         )
         of_nodes.enable_for(osmium.osm.NODE)
-        of_relations = osmium.filter.KeyFilter(*_KINDS, *self._area_keys)
+        of_relations = osmium.filter.KeyFilter(*_KINDS, *self._area_keys, "area:highway")
         of_relations.enable_for(osmium.osm.RELATION)
         kinds = osmium.osm.NODE | osmium.osm.RELATION
         for entity in self._entities(kinds, self._positions, of_nodes, of_relations):
@@ -118,6 +118,10 @@ class MapReader:
                     self._add_area(tags, self._way(entity.id, tags, True), kind, members)
                     if obstacles.is_solid(tags, self._rules):
                         self.areas.append(Area(None, None, None, members, is_solid=True))
+                    elif self._rules.steps.matches(tags) and obstacles.stops_wheels(
+                        tags, self._rules
+                    ):
+                        self.areas.append(Area(None, None, None, members, is_steps=True))
                 continue
             self._add_node(entity, tags)
 

@@ -3,14 +3,13 @@
 Walks cross a square on fixed lines around its obstacles, which are not always the shortest.
 """
 
-from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ops.loading.streets.arrays import Flags, Floats, Integers, segment_metres
-from ops.loading.streets.features import Way
+from ops.loading.streets.features import Area, Way
 
 FIRST_ADDED_ID = 2**62
 """Added nodes get ids far above those of OSM, so that none of them is taken for a barrier."""
@@ -83,21 +82,23 @@ def area_within(lines: list[Floats]) -> Any:
 
 
 def paths(
-    outline: list[Floats], entrances: Integers, obstacles: Sequence[Any], *, is_open: bool
-) -> tuple[Integers, Floats]:
-    """Return the straight paths across an area as pairs of points, and the points that they add.
+    outline: list[Floats], entrances: Integers, area: Area
+) -> tuple[Integers, Integers, Floats]:
+    """Return the paths across an area that avoid its steps, those over them, and the added points.
 
-    `outline` holds the boundary lines, in degrees. Entrances and pairs are indexes into the points
-    of all those lines, followed by the added ones. `is_open` means that it is a square.
+    `outline` holds the boundary lines, in degrees. A path is a pair of points. Entrances and pairs
+    are indexes into the points of all those lines, followed by the added ones.
     """
     import shapely
 
     pairs, places = _crossings(outline, entrances), np.concatenate(outline)
-    if not is_open:
-        return pairs, places[:0]
-    blocked = shapely.STRtree(obstacles)
+    if not (area.way and is_square(area.way)):
+        return pairs, pairs[:0], places[:0]
+    blocked = shapely.STRtree([*area.obstacles, *area.steps])
     direct, hit = blocked.query(shapely.linestrings(places[pairs]), "intersects")
-    return _with_short_cuts(outline, entrances, np.delete(pairs, direct, axis=0), blocked, hit)
+    over_steps = pairs[np.setdiff1d(direct, direct[hit < len(area.obstacles)])]
+    pairs, added = _with_short_cuts(outline, entrances, np.delete(pairs, direct, 0), blocked, hit)
+    return pairs, over_steps, added
 
 
 def _crossings(outline: list[Floats], entrances: Integers) -> Integers:

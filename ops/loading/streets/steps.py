@@ -2,17 +2,20 @@
 
 A way without a barrier is known to be step-free if it has `wheelchair=yes`, or is paved or smooth.
 A paved crossing also needs low kerbs on both sides. A width under 90 cm, or a doubtful barrier such
-as a chain, makes the whole way unknown.
+as a chain, makes the whole way unknown. So does a slope, a rough surface or such a sidewalk.
 """
 
 import math
+import re
 
 from ops.loading.streets import walkable
 from ops.loading.streets.hazards import metres
 from ops.loading.tag_rules import Rules, Tags
 
-BARRIERS = (None, "steps", "escalator", "stile", "ladder", "kerb", "narrow", "unfit")
+BARRIERS = (None, "steps", "escalator", "stile", "ladder", "kerb", "narrow", "unfit", "difficult")
 """The values of core.road_edges.step_barrier."""
+_SLOPE = re.compile(r"(\d*[.,]?\d+)(?:\s*(?::|in)\s*([1-9]\d*(?:\.\d+)?))?")
+_SIDEWALKS = ("sidewalk:", "sidewalk:both:", "sidewalk:left:", "sidewalk:right:", "footway:")
 
 
 def conveyance(tags: Tags, rules: Rules) -> str | None:
@@ -89,13 +92,62 @@ def is_kerb_low(tags: Tags, rules: Rules) -> bool | None:
     return rules.fit_for_wheels.matches(tags) if is_kerb or height else None
 
 
-def is_known_as_fit(tags: Tags, rules: Rules) -> bool:
-    """Return whether the map says that a way without a barrier suits wheels."""
+def _slope_percent(tags: Tags) -> float:
+    """Return the steepest slope in a value such as "-8 %", "5-12%", "10°" or "1:12", or 0."""
+    text = (tags.get("incline") or "").lower()
+    slope = max(
+        (
+            float(rise.replace(",", ".")) * (100 / float(run) if run else 1)
+            for rise, run in _SLOPE.findall(text)
+        ),
+        default=0,
+    )
+    is_angle = any(unit in text for unit in ("°", "º", "deg"))
+    return 100 * math.tan(math.radians(min(slope, 89))) if is_angle else slope
+
+
+def _is_soft_or_steep(tags: Tags, rules: Rules) -> bool:
+    return (
+        rules.difficult_for_wheels.matches_part(tags)
+        or _slope_percent(tags) > rules.steepest_slope_percent
+    )
+
+
+def is_difficult(tags: Tags, rules: Rules) -> bool:
+    """Return whether a path is so soft or steep that wheels should take another way."""
+    is_vouched_for = rules.fit_for_wheels.matches(tags) or rules.wheelchair_ramp.matches(tags)
+    return not is_vouched_for and _is_soft_or_steep(tags, rules)
+
+
+def is_known_as_fit(tags: dict[str, str], rules: Rules) -> bool:
+    """Return whether a tag says that a way without a barrier suits wheels, and none denies it."""
+    if rules.wheelchair_ramp.matches(tags) and _has_steps(tags, rules):
+        return True  # The other tags describe the steps beside the ramp.
+    if any(_speaks_against(part, rules) for part in (tags, *_sidewalks(tags))):
+        return False
     if rules.fit_for_wheels.matches(tags) or rules.wheelchair_ramp.matches(tags):
         return True
     if walkable.is_crossing(tags) and not is_kerb_low(tags, rules):
         return False
-    return rules.smooth.matches(tags) and not is_doubtful(tags, rules)
+    return rules.smooth.matches(tags)
+
+
+def _sidewalks(tags: dict[str, str]) -> list[dict[str, str]]:
+    """Return the tags of a way's sidewalks, such as surface=sett for sidewalk:left:surface=sett."""
+    found = (
+        {key.removeprefix(side): value for key, value in tags.items() if key.startswith(side)}
+        for side in _SIDEWALKS
+    )
+    return list(filter(None, found))
+
+
+def _speaks_against(tags: Tags, rules: Rules) -> bool:
+    return (
+        bool(barrier(tags, rules, crosses_kerb=False))
+        or rules.unfit_for_wheels.matches_part(tags)
+        or _is_soft_or_steep(tags, rules)
+        or is_doubtful(tags, rules)
+    )
 
 
 def is_doubtful(tags: Tags, rules: Rules) -> bool:
@@ -103,4 +155,5 @@ def is_doubtful(tags: Tags, rules: Rules) -> bool:
     return not rules.fit_for_wheels.matches(tags) and (
         rules.doubtful_for_wheels.matches_part(tags)
         or _clear_width_m(tags, rules) < rules.ample_passage_m
+        or _slope_percent(tags) > rules.gentle_slope_percent
     )

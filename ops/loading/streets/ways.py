@@ -6,7 +6,7 @@ from sys import intern
 
 from ops.loading.streets import hazards, lamps, steps, walkable
 from ops.loading.streets.features import Way
-from ops.loading.tag_rules import Rules, Tags
+from ops.loading.tag_rules import Rules
 
 
 def way_builder(rules: Rules) -> Callable[[int, dict[str, str], bool], Way | None]:
@@ -29,7 +29,7 @@ def way_builder(rules: Rules) -> Callable[[int, dict[str, str], bool], Way | Non
     return build
 
 
-def _unnamed(tags: Tags, rules: Rules, is_area: bool) -> Way | None:
+def _unnamed(tags: dict[str, str], rules: Rules, is_area: bool) -> Way | None:
     if (highway := walkable.kind(tags)) is None:
         return None
     is_private = bool(walkable.refusal(tags, rules)) and not walkable.opens_at_times(tags, rules)
@@ -62,5 +62,7 @@ def _unnamed(tags: Tags, rules: Rules, is_area: bool) -> Way | None:
         is_area=is_area,
         step_barrier=barrier,
         is_step_free_known=not barrier and steps.is_known_as_fit(tags, rules),
+        # She would only exchange a steep sidewalk for the carriageway beside it.
+        is_difficult=not is_beside_kerb and steps.is_difficult(tags, rules),
         conveyance=steps.conveyance(tags, rules),
     )

@@ -62,6 +62,29 @@ IS_KNOWN = {
     (f"{PAVED}|footway=sidewalk", "entrance=yes|wheelchair=limited"): True,
     (f"{PAVED}|width=0.8", ""): False,
     (f"{PAVED}|width=0", ""): True,
+    **{
+        (f"{PAVED}|incline={slope}", ""): False
+        for slope in ("25%", "-10 %", "+7,5%", "5°", "15", "1:8", "3-9%", "steep", "up")
+    },
+    **{(f"{PAVED}|incline={slope}", ""): True for slope in ("0", "-5 %", "2°", "1:20", "no")},
+    (f"{PAVED}|incline=8%|wheelchair=yes", ""): True,
+    (f"{PAVED}|incline=25%|wheelchair=yes", ""): False,
+    ("highway=steps|ramp:wheelchair=yes|incline=40%", ""): True,
+    (f"{PATH}|surface=sand|wheelchair=yes", ""): False,
+    (f"{PATH}|surface=asphalt;grass", ""): False,
+    (f"{PATH}|surface=sett|smoothness=intermediate", ""): False,
+    (f"{PATH}|surface=compacted|smoothness=good", ""): True,
+    (f"{PAVED}|footway:surface=cobblestone", ""): False,
+    (f"{STREET}|surface=asphalt|sidewalk:both:surface=paving_stones", ""): True,
+    **{
+        (f"{STREET}|surface=asphalt|sidewalk:{tag}", ""): False
+        for tag in (
+            "wheelchair=no",
+            "left:surface=gravel",
+            "both:width=0.5",
+            "right:smoothness=bad",
+        )
+    },
 }
 FACTS = {
     (f"{STREET}|sidewalk=separate", ""): ("has_separate_sidewalk", {True}),

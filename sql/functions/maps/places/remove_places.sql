@@ -6,6 +6,7 @@ delete from core.places as p where p.city_id = p_city_id;
 delete from core.addresses as a where a.city_id = p_city_id;
 delete from core.postcodes as p where p.city_id = p_city_id;
 delete from core.ways_in as w where w.city_id = p_city_id;
+delete from core.wheelchair_tags as w where w.city_id = p_city_id;
 delete from core.barriers as b where b.city_id = p_city_id;
 delete from core.other_street_names as o where o.city_id = p_city_id;
 delete from core.boundaries as b where b.city_id = p_city_id;

@@ -19,7 +19,7 @@ begin
             o.help_kind, o.opening_hours, o.open_minutes, o.unknown_minutes, o.first_week, o.week_schedules,
             o.postcode, core.object_shape(o.geom, o.is_area) as shape
         from map_objects as o
-        where st_setsrid(o.geom, 4326) && v_bounds and coalesce(o.layer, '') not in ('boundaries', 'entrances', 'barriers')
+        where st_setsrid(o.geom, 4326) && v_bounds and coalesce(o.layer, '') not in ('boundaries', 'entrances', 'barriers', 'wheelchair')
     ),
 
     located as materialized (
@@ -119,6 +119,12 @@ begin
     ) as b (geom)
     where o.layer = 'boundaries' and not st_isempty(b.geom);
 
+    insert into core.wheelchair_tags (city_id, subject, access, geom)
+    select p_city_id, o.name, o.drawn_as, case when o.name = 'building' then s.shape else st_pointonsurface(s.shape) end
+    from map_objects as o
+    cross join lateral core.object_shape(o.geom, o.is_area) as s (shape)
+    where o.layer = 'wheelchair' and s.shape && v_bounds;
+
     perform core.store_ways_in(p_city_id, v_bounds);
     perform core.store_barriers(p_city_id, v_bounds);
 
@@ -141,4 +147,4 @@ end
 $$;
 
 comment on function core.store_places(integer) is
-'Stores the places, addresses, postcodes, ways in, barriers, boundaries and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';
+'Stores the places, addresses, postcodes, ways in, wheelchair tags, barriers, boundaries and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';

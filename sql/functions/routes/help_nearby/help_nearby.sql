@@ -15,7 +15,9 @@ declare
     v_answer record;
     v_walk json;
     v_figures record;
+    v_entry json;
     v_places json[] := '{}';
+    v_behind_steps json[] := '{}'; -- These only fill the list up.
 begin
     perform core.check_time(p_at);
     perform core.refuse_swapped(p_position);
@@ -42,7 +44,7 @@ begin
         continue when v_place.open_min * 60 <= v_figures.duration_s;
         continue when v_place.kind not in ('police', 'hospital') and v_figures.steps like '%private%'
             and core.is_for_residents(v_city, st_point(v_place.lon, v_place.lat, 4326), p_position);
-        v_places := v_places || json_build_object(
+        v_entry := concat(core.unclosed_json_object(json_build_object(
             'name', v_place.name,
             'kind', v_place.kind,
             'lon', round(v_place.lon::numeric, 6),
@@ -60,8 +62,16 @@ begin
             'start_obstacle', v_answer.start_obstacle,
             'end_obstacle', v_answer.end_obstacle,
             'walk', v_walk
-        );
+        )), case when p_needs.is_step_free then format(
+            ', "wheelchair" : "%s"', core.wheelchair_access(v_city.city_id, st_point(v_place.lon, v_place.lat, 4326)))
+        end, '}');
+        if v_answer.end_obstacle = 'steps' and v_place.kind not in ('police', 'hospital') then
+            v_behind_steps := v_behind_steps || v_entry;
+        else
+            v_places := v_places || v_entry;
+        end if;
     end loop;
+    v_places := (v_places || v_behind_steps)[:6];
     -- A walk with a warning is better than no help, if a circle covers her only way out.
     if cardinality(v_places) = 0 and core.widened_to(p_needs.keep_away, p_position) is not null then
         p_needs.keep_away := core.widened_to(p_needs.keep_away, p_position);
@@ -77,13 +87,19 @@ begin
                 then 'No place within 2 km is known to be open. The opening hours of these places are unknown.'
         end, case when p_needs.is_step_free or p_needs.keep_away is not null then concat_ws(' ',
             case when p_needs.is_step_free then 'Places without a step-free way are left out.' end,
+            case when exists (
+                select from unnest(v_places) as p where p ->> 'end_obstacle' in ('steps', 'inaccessible')
+            ) then 'Places that a wheelchair may not be able to enter come last.' end,
             case when p_needs.keep_away is not null then 'Places in or behind an area to keep away from may be left out.' end,
             core.needs_notice(
                 p_needs, array[(core.nearest_street(v_city, p_position)).edge_id],
                 core.circles_on_map(array[v_city], p_needs.keep_away)))
         end), ''),
         'places', (
-            select coalesce(json_agg(p order by p ->> 'status', (p ->> 'length_m')::float8), '[]') from unnest(v_places) as p
+            select coalesce(json_agg(p order by
+                p ->> 'end_obstacle' in ('steps', 'inaccessible') is true, p ->> 'status',
+                p ->> 'end_obstacle' = 'partly_accessible' is true, (p ->> 'length_m')::float8), '[]')
+            from unnest(v_places) as p
         )
     );
 end

@@ -10,7 +10,9 @@ declare
     v_most constant integer := 9;
     v_local constant timestamp := p_at at time zone p_city.time_zone;
     v_found core.help_place[] := '{}';
+    v_access text[] := '{}'; -- The core.wheelchair_access of each found place, if she needs it.
     v_missing text[] := '{police,hospital,station,bar}';
+    v_kinds text[];
     v_open integer := 0;
     v_inner_m float8 := -1;
     v_outer_m float8;
@@ -45,18 +47,31 @@ begin
                 where core.metres_apart(center(k.place)::geometry, n.geom)
                     < least(radius(k.place), core.metres_apart(center(k.place)::geometry, p_position))
             )));
-        v_open := (select count(f.open_min) from unnest(v_found) as f);
-        v_missing := array(select unnest(v_missing) except select f.kind from unnest(v_found) as f);
+        v_access := v_access || array(
+            select core.wheelchair_access(p_city.city_id, st_point(f.lon, f.lat, 4326))
+            from unnest(v_found[cardinality(v_access) + 1:]) as f
+            where p_needs.is_step_free);
+        select count(f.open_min), array_agg(f.kind) into v_open, v_kinds
+        from unnest(v_found) with ordinality as f
+        where v_access[f.ordinality] is distinct from 'no';
+        v_missing := array(select unnest(v_missing) except select unnest(v_kinds));
+        -- Look one ring farther for a place that is known to be accessible.
+        if p_needs.is_step_free and v_outer_m = 200 and 'yes' <> all(v_access) then
+            v_open := 0;
+        end if;
         exit when v_open >= v_most and v_missing = '{}';
         v_inner_m := v_outer_m;
     end loop;
     return array(
-        select f
-        from unnest(v_found) as f
-        window of_kind as (partition by f.kind order by f.metres)
+        select v_found[f.ordinality]
+        from unnest(v_found) with ordinality as f
+        cross join lateral (select v_access[f.ordinality] = 'no' is true, v_access[f.ordinality] = 'yes' is true) as w (is_barred, is_fit)
+        window of_kind as (partition by f.kind order by w.is_barred, f.metres)
         order by
-            f.open_min is not null and row_number() over (partition by f.open_min is null order by f.metres) <= 3 desc,
+            f.open_min is not null and row_number() over (partition by f.open_min is null order by w.is_barred, f.metres) <= 3 desc,
             f.kind in ('police', 'hospital') and row_number() over of_kind = 1 desc,
+            w.is_fit and row_number() over (partition by w.is_fit order by f.open_min is null, f.metres) = 1 desc,
+            w.is_barred,
             f.kind in ('station', 'bar') and row_number() over of_kind = 1 desc,
             f.open_min is null, f.metres
         limit v_most);
@@ -64,5 +79,5 @@ end
 $$;
 
 comment on function core.help_places(core.cities, geometry, timestamptz, core.walker_needs) is
-'Returns the nine most useful places within 2 km of a position (EPSG:4326) that may be open on arrival, best first. Near a place to keep away from, only police and hospitals count.';
+'Returns the nine most useful places within 2 km of a position (EPSG:4326) that may be open on arrival, best first. Near a place to keep away from, only police and hospitals count. For a step-free walk, places that a wheelchair cannot enter give way to others, and the nearest that it can is included.';
 grant execute on function core.help_places(core.cities, geometry, timestamptz, core.walker_needs) to saferoute_api;

@@ -9,7 +9,7 @@ set enable_seqscan = 'off'
 set jit = 'off'
 as $$
 declare
-    v_reach_m constant float8 := 50;
+    v_reach_m float8;
     v_cut_off bigint[] := core.step_free_island(p_edge_id);
     v_island bigint[];
     v_at point;
@@ -21,6 +21,9 @@ begin
         return;
     end if;
     v_at := core.link_point(p_edge_id, p_fraction);
+    -- A difficult edge can be passed with effort, so a stop far along it is no reason to refuse the walk.
+    select case when e.step_barrier = 'difficult' then greatest(50, e.length_m / 2 + 1) else 50 end into v_reach_m
+    from core.road_edges as e where e.edge_id = p_edge_id;
     for v_way in
         with near as materialized (
             select l.edge_id from core.road_links as l where l.bounds && core.box_around(circle(v_at, v_reach_m))
@@ -49,13 +52,12 @@ begin
         end if;
         v_cut_off := v_cut_off || v_island;
     end loop;
-    perform core.fail_on_argument(
-        'SR012', 'The map shows no step-free way to within 50 m of the start, a stop or the destination.', 'step_free');
+    edge_id := null;
 end
 $$;
 
 comment on function core.step_free_stop(bigint, float8, bigint[], core.time_window) is
 'Returns a stop of a walk unchanged, unless it lies on a step barrier, or barriers cut it off from the streets and '
 'from the edges p_other_stops. It is then moved to the nearest way that is open (see core.walk_minutes) and not cut '
-'off. Raises SR012 if there is none within 50 m.';
+'off. edge_id is null if there is none within 50 m.';
 grant execute on function core.step_free_stop(bigint, float8, bigint[], core.time_window) to saferoute_api;

@@ -9,11 +9,22 @@ declare
     v_at point;
     v_distance_m float8;
     v_obstacle text;
+    v_access constant text := core.wheelchair_access(p_trip.to_city_id, p_stops[cardinality(p_stops)]);
 begin
+    if v_access = 'no' then
+        p_trip.to_obstacle := 'inaccessible';
+    elsif v_access = 'limited' and coalesce(p_trip.to_obstacle, 'steps') = 'steps' then
+        p_trip.to_obstacle := 'partly_accessible';
+    end if;
     for v_n in 1..cardinality(p_stops) loop
         v_stop := core.step_free_stop(
             p_trip.edge_ids[v_n], p_trip.fractions[v_n], p_trip.edge_ids[:v_n - 1] || p_trip.edge_ids[v_n + 1:],
             p_when);
+        if v_stop.edge_id is null then
+            perform core.fail_on_argument(
+                'SR012', 'The map shows no step-free way to within 50 m of the start, a stop or the destination.',
+                'step_free');
+        end if;
         continue when v_stop.edge_id = p_trip.edge_ids[v_n];
         v_at := core.link_point(v_stop.edge_id, v_stop.fraction);
         v_distance_m := v_at <-> st_transform(p_stops[v_n], p_utm_srid)::point;
@@ -39,7 +50,7 @@ end
 $$;
 
 comment on function core.with_step_free_stops(core.trip, geometry[], integer, core.time_window) is
-'Applies core.step_free_stop to each stop of a trip. An end that is moved gets the obstacle "steps". p_stops are the '
-'requested positions (EPSG:4326).';
+'Applies core.step_free_stop to each stop of a trip. An end that is moved gets the obstacle "steps", and any other '
+'destination that of its core.wheelchair_access. p_stops are the requested positions (EPSG:4326).';
 grant execute on function core.with_step_free_stops(core.trip, geometry[], integer, core.time_window)
 to saferoute_api;

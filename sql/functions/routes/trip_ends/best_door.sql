@@ -16,8 +16,10 @@ declare
     v_door record;
     v_way record;
     v_edge record;
+    v_access text;
+    v_is_settled boolean;
+    v_unknown_m float8 := 300; -- She goes this much farther to a door that is known to be step-free.
     v_is_closed boolean;
-    v_is_nearer boolean := false;
     v_score_m float8;
     v_best_m float8 := 'infinity';
 begin
@@ -35,8 +37,9 @@ begin
             select d.geom, core.metres_apart(v_other_end, d.geom) + v_indoors * core.metres_apart(p_position, d.geom) as metres,
                 case when p_needs.keep_away is null then 0 else core.metres_nearer(p_needs.keep_away, p_position, d.geom) end as nearer_m
             from st_dump(v_doors) as d
-            order by nearer_m, metres
-            limit 4
+            order by nearer_m, case when p_needs.is_step_free then array_position(
+                array['yes', null, 'limited', 'no'], core.wheelchair_tag('door', d.geom)) end, metres
+            limit case when p_needs.is_step_free then 8 else 4 end
         loop
             v_way := core.door_street(p_city, v_door.geom, p_in.street, p_in.building, p_component, p_when);
             v_score_m := v_way.distance_m + v_door.metres / greatest(v_indoors, 1) + 100 * v_door.nearer_m;
@@ -56,23 +59,33 @@ begin
                 end if;
                 v_score_m := v_score_m + v_edge.penalty_m + case when v_is_closed then v_closed_m when v_way.obstacle <> 'fence' then 300 else 0 end;
             end if;
+            if p_needs.is_step_free and v_has_choice and v_way.edge_id is not null then
+                v_access := core.door_access(v_door.geom, v_way.edge_id, v_way.fraction, p_when);
+                v_score_m := v_score_m + case
+                    when v_access is not null then (array[0, 1e5, 1e6, 1e6, 1e9])[
+                        array_position('{yes,limited,no,behind steps,out of reach}', v_access)]
+                    when core.metres_apart(p_position, v_door.geom) > 3 then v_unknown_m
+                    else 0
+                end;
+            end if;
             if v_score_m < v_best_m then
                 v_best_m := v_score_m;
-                v_is_nearer := v_door.nearer_m > 0;
+                v_is_settled := not v_is_closed and v_door.nearer_m <= 0 and (v_access = 'yes' or p_needs.is_step_free is not true);
                 edge_id := v_way.edge_id;
                 fraction := v_way.fraction;
                 distance_m := v_way.distance_m;
                 component := v_way.component;
                 at_m := v_way.at_m;
-                obstacle := case when v_is_closed then 'closed' else v_way.obstacle end;
+                obstacle := case when v_is_closed then 'closed' when v_access in ('limited', 'no') then 'steps' else v_way.obstacle end;
             end if;
         end loop;
-        exit when obstacle is distinct from 'closed' and not v_is_nearer;
+        exit when v_is_settled or edge_id is null and p_needs.is_step_free is not true;
+        v_unknown_m := 1000; -- A side door of which nothing is known is no better than such a main door.
     end loop;
 end
 $$;
 
 comment on function core.best_door(core.cities, geometry, geometry, core.found_way_in, integer, core.time_window, core.walker_needs) is
-'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. A side door counts only if the main ones are closed, or lead towards a place to keep away from. If all are closed, obstacle is ''closed''.';
+'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. A side door counts only if the main ones are closed, lead towards a place to keep away from, or are not known to suit a step-free walk. If all are closed, obstacle is ''closed''.';
 grant execute on function core.best_door(core.cities, geometry, geometry, core.found_way_in, integer, core.time_window, core.walker_needs)
 to saferoute_api;

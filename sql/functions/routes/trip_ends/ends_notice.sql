@@ -9,6 +9,8 @@ select nullif(concat_ws(' ',
         then format('The walk ends %s m from the destination that was asked for.', round(p_trip.to_distance_m)) end,
     case p_trip.to_obstacle
         when 'closed' then 'The door, gate or way into the destination may be closed on arrival.'
+        when 'inaccessible' then 'The map says that a wheelchair cannot enter the destination.'
+        when 'partly_accessible' then 'The map says that the destination is only partly accessible by wheelchair.'
         else 'The map shows a barrier (' || p_trip.to_obstacle || ') between the walk and the destination.'
     end), '')
 $$;

@@ -196,7 +196,7 @@ begin
     end if;
 end
 $$;
-comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street. A row of the layer "boundaries" has its admin_level in drawn_as, one of "entrances" its rank (or "hall" for the outline of a station building), and one of "barriers" its kind.';
+comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street. A row of the layer "boundaries" has its admin_level in drawn_as, one of "entrances" its rank (or "hall" for the outline of a station building), one of "barriers" its kind, and one of "wheelchair" its access, with the subject in name.';
 comment on type core.search_term is 'A word of a search query. It has one tsquery for each way of matching the word (exactly, as a prefix, with a typing error, or as a kind of place), and one for the index lookup.';
 comment on type core.found_place is 'A search result with its score, before distance is taken into account.';
 

@@ -29,6 +29,19 @@ create index if not exists barriers_city on core.barriers (city_id);
 create index if not exists barriers_line on core.barriers using gist (line_m);
 grant select on core.barriers to saferoute_api, saferoute_tasks;
 
+create table if not exists core.wheelchair_tags (
+    city_id integer not null,
+    subject text not null,
+    access text not null,
+    geom geometry (geometry, 4326) not null
+);
+comment on table core.wheelchair_tags is 'The doors, places and buildings of which the map says whether a wheelchair gets in.';
+comment on column core.wheelchair_tags.subject is 'door, place or building.';
+comment on column core.wheelchair_tags.access is 'yes, limited or no.';
+comment on column core.wheelchair_tags.geom is 'The outline of a building, or the position of a door or a place.';
+create index if not exists wheelchair_tags_geom on core.wheelchair_tags using gist (geom);
+grant select on core.wheelchair_tags to saferoute_api;
+
 do $$
 begin
     if to_regtype('core.found_way_in') is null then

@@ -88,7 +88,7 @@ comment on column core.road_edges.crossing_share is 'The number of unmarked cros
 comment on column core.road_edges.privacy is '"way" for a way that is only for residents or customers, "gate" for the half metre at such a gate or door, and otherwise null.';
 comment on column core.road_edges.estate is 'A number that connected private ways and gates share with the streets behind them, unique within the city; null for a public way.';
 comment on column core.road_edges.is_threshold is 'Whether this is the half metre at which a walk enters an estate that has several ways in. See core.threshold_cost.';
-comment on column core.road_edges.step_barrier is 'What stops a wheelchair or pram here: "steps", "escalator", "stile", "ladder", "kerb", "narrow" or "unfit"; null if nothing does. A barrier at a point has an edge of half a metre on each side.';
+comment on column core.road_edges.step_barrier is 'What stops a wheelchair or pram here: "steps", "escalator", "stile", "ladder", "kerb", "narrow", "unfit" or "difficult"; null if nothing does. A difficult edge is soft or steep, or passes a wall or steps that divide a square, and another way joins its ends. A barrier at a point has an edge of half a metre on each side.';
 comment on column core.road_edges.is_step_free_known is 'Whether the map says that the edge suits a wheelchair; null if an earlier release imported it, which set no step_barrier either.';
 comment on column core.road_edges.has_separate_sidewalk is 'Whether the street''s only sidewalks are mapped as ways of their own, so that this edge is the carriageway.';
 comment on column core.road_edges.is_for_customers is 'Whether the edge lies in an estate that customers or visitors may enter, and is not itself for residents only.';

@@ -9,6 +9,7 @@ begin
         where c.relreplident = 'd' and c.oid = any(array[
             'core.addresses', 'core.barriers', 'core.boundaries', 'core.map_features', 'core.other_street_names',
             'core.places', 'core.rate_limits', 'core.search_entries', 'core.ways_in', 'core.message_totals',
+            'core.wheelchair_tags',
             -- An erasure deletes from every table that is shaped like the positions.
             to_regclass('partman.template_core_journey_points'), to_regclass('partman.template_core_crime_data')
         ]::regclass[])

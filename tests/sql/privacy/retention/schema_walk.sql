@@ -7,7 +7,7 @@ create temporary table reasons (relations regclass[], needs_retention boolean, r
 insert into reasons values
 (
     '{core.addresses,core.areas,core.boundaries,core.cities,core.city_cells,core.city_outlines,core.map_features,core.named_streets,core.overview_lines,
-    core.places,core.postcodes,core.ways_in,core.barriers,core.road_edges,
+    core.places,core.postcodes,core.ways_in,core.wheelchair_tags,core.barriers,core.road_edges,
     core.road_surroundings,core.road_vertices,core.search_entries,core.cell_densities}',
     false, 'These positions are of the map.'
 ),
