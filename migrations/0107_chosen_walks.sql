@@ -6,7 +6,7 @@ begin
     end if;
     if to_regtype('core.offered_walk') is not null then
         alter type core.offered_walk add attribute night_penalty_m float8, add attribute step_free_unknown_m float8,
-        add attribute is_map_old boolean;
+        add attribute is_map_old boolean, add attribute quiet_penalty_m float8;
     end if;
 end
 $$;

@@ -47,7 +47,8 @@ _CAUTION = one_of(
     *("inside_keep_away", "approaches_keep_away"),
 )
 _ADVANTAGE = one_of(
-    "less_crime", "slightly_less_crime", "less_isolation", "less_traffic", "more_step_free"
+    *("less_crime", "slightly_less_crime", "less_isolation", "less_traffic"),
+    *("more_company", "more_step_free"),
 )
 _SAFER_WALK = record(
     aversion=NUMBER, length_m=METRES, duration_s=SECONDS, exposure=NUMBER, isolated_m=METRES

@@ -135,6 +135,9 @@ function gains(walk, shortest) {
   if (walk.advantages.includes("less_traffic")) {
     found.push(t("avoids_traffic"));
   }
+  if (walk.advantages.includes("more_company")) {
+    found.push(t("more_company"));
+  }
   if (walk.advantages.includes("more_step_free")) {
     found.push(t("more_step_free"));
   }

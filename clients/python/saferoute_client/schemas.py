@@ -621,6 +621,7 @@ class Properties1(TypedDict):
             "slightly_less_crime",
             "less_isolation",
             "less_traffic",
+            "more_company",
             "more_step_free",
         ]
     ]
@@ -630,6 +631,7 @@ class Properties1(TypedDict):
             "slightly_less_crime",
             "less_isolation",
             "less_traffic",
+            "more_company",
             "more_step_free",
         ]
     ]
@@ -1967,6 +1969,7 @@ class Properties(TypedDict):
                 "slightly_less_crime",
                 "less_isolation",
                 "less_traffic",
+                "more_company",
                 "more_step_free",
             ]
         ]
@@ -1978,6 +1981,7 @@ class Properties(TypedDict):
                 "slightly_less_crime",
                 "less_isolation",
                 "less_traffic",
+                "more_company",
                 "more_step_free",
             ]
         ]

@@ -156,6 +156,13 @@ def test_directions_name_each_crossing_of_a_main_road_once(
         assert first["voiceInstructions"][-1]["announcement"] == f"{each}."
 
 
+def searched(db: psycopg.Connection, scene: str) -> list[Any]:
+    """Return the shortest and the most cautious walk at night, even if they are nearly equal."""
+    query = "select api.safe_routes(%s, %s, %s, %s, %s, '{0,12}') -> 'features'"
+    [[features]] = db.execute(query, [*ends_of(scene), NIGHT])
+    return [feature["properties"] for feature in features]
+
+
 def walks(db: psycopg.Connection, scene: str, at: str) -> list[Any]:
     return [feature["properties"] for feature in ask(db, scene, at)["features"]]
 
@@ -238,7 +245,7 @@ def test_two_carriageways_are_not_worth_twice_the_detour(shared_db: psycopg.Conn
 def test_the_mouth_of_a_slip_road_is_avoided_but_not_called_a_crossing(
     shared_db: psycopg.Connection,
 ) -> None:
-    shortest, cautious = walks(shared_db, "mouth of a slip road", NIGHT)
+    shortest, cautious = searched(shared_db, "mouth of a slip road")
     assert (shortest["unmarked_crossings"], cautious["steps"][0]["street"]) == (0, "Other Street")
 
 
@@ -260,7 +267,11 @@ def test_a_crossing_is_worth_a_similar_detour_whatever_the_risk(
     assert 0.6 * calm < risky <= calm
 
 
-@pytest.mark.parametrize("scene", ["lit path", "bars", "path behind buildings"])
+def test_after_dark_the_search_prefers_a_street_with_bars(shared_db: psycopg.Connection) -> None:
+    assert searched(shared_db, "bars")[-1]["steps"][0]["street"] == "Other Street"
+
+
+@pytest.mark.parametrize("scene", ["lit path", "path behind buildings"])
 def test_after_dark_company_counts_for_more_than_lamps(
     shared_db: psycopg.Connection, scene: str
 ) -> None:

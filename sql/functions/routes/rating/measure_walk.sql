@@ -24,6 +24,7 @@ declare
     v_off_street_m float8 := 0;
     v_carriageway_m float8 := 0;
     v_night_penalty_m float8 := 0;
+    v_quiet_penalty_m float8 := case when p_trip.is_dark then 0 end;
     v_unknown_m float8 := case when p_trip.is_step_free then 0 end;
     v_is_map_old boolean;
     v_fast_m float8;
@@ -43,7 +44,6 @@ declare
     v_privacy_before text;
     v_sets_out point;
     v_came point;
-    v_bend float8;
     v_crossing core.road_crossing;
     v_leg record;
 begin
@@ -70,7 +70,7 @@ begin
                 when u.from_fraction = 1 and e.lift_ends <> 1
                     then core.lift_between(p_walk.edge_ids[u.leg - 1], e.target, e.edge_id)
             end, core.passage(e)) as passage,
-            e.has_separate_sidewalk, e.is_step_free_known,
+            e.has_separate_sidewalk, e.is_step_free_known, l.quiet_penalty,
             l.night_penalty + case when not n.is_lit then l.unlit_penalty else 0 end as night_penalty,
             case u.from_fraction when 0 then e.source when 1 then e.target end as vertex_id,
             e.road_contacts is not null as has_contacts,
@@ -97,6 +97,7 @@ begin
         v_length_m := v_length_m + v_leg.length_m;
         v_exposure_m := v_exposure_m + v_leg.length_m * v_leg.risk;
         v_known_m := v_known_m + v_leg.length_m * v_leg.is_known::integer;
+        v_quiet_penalty_m := v_quiet_penalty_m + v_leg.length_m * v_leg.quiet_penalty;
         v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_leg.length_m * v_leg.is_fast::integer, v_fast_m);
         v_lines := array_append(v_lines, v_leg.geom);
         if v_leg.is_lit is not null then
@@ -139,9 +140,8 @@ begin
             )::core.risky_leg;
         end if;
         v_sets_out := st_pointn(v_leg.geom, 2)::point - st_startpoint(v_leg.geom)::point;
-        v_bend := core.bend(v_came, v_sets_out, v_narrow);
         v_stretch := v_leg.street || case when v_leg.passage not like 'lift%' then v_leg.passage else '' end;
-        if v_stretch is distinct from v_stretch_before or abs(v_bend) > 60
+        if v_stretch is distinct from v_stretch_before or abs(core.bend(v_came, v_sets_out, v_narrow)) > 60
             or v_leg.passage like 'lift%' and v_leg.street <> 'the lift'
             -- The step that begins at a private gate goes on behind it.
             or v_leg.privacy is distinct from v_privacy_before
@@ -149,7 +149,7 @@ begin
             v_turns := v_turns || (
                 v_leg.street, v_length_m - v_leg.length_m, v_exposure_m - v_leg.length_m * v_leg.risk,
                 v_leg.risk, case when v_leg.length_m > 0 then core.bend(point(0, 1), v_sets_out, v_narrow) end,
-                v_bend, v_isolated_m - v_leg.length_m * v_leg.isolation,
+                core.bend(v_came, v_sets_out, v_narrow), v_isolated_m - v_leg.length_m * v_leg.isolation,
                 coalesce(v_fast_m, 0) - case when v_leg.is_fast then v_leg.length_m else 0 end,
                 v_leg.privacy, v_leg.passage
             )::core.turn;
@@ -178,7 +178,8 @@ begin
     return (
         array[p_walk.aversion], p_walk.aversion, v_length_m, v_known_m, v_begins_known, v_exposure_m, v_lit_m,
         v_unlit_m, st_makeline(v_lines), v_turns, v_risky, v_isolated_m, v_isolated, v_fast_m, v_unmarked,
-        v_crossings, v_pieces, v_verdict, v_off_street_m, v_carriageway_m, v_night_penalty_m, v_unknown_m, v_is_map_old
+        v_crossings, v_pieces, v_verdict, v_off_street_m, v_carriageway_m, v_night_penalty_m, v_unknown_m, v_is_map_old,
+        v_quiet_penalty_m
     )::core.offered_walk;
 end
 $$;

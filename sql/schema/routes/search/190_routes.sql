@@ -81,7 +81,8 @@ begin
             carriageway_m float8,
             night_penalty_m float8,
             step_free_unknown_m float8,
-            is_map_old boolean
+            is_map_old boolean,
+            quiet_penalty_m float8
         );
     end if;
 end
@@ -128,6 +129,7 @@ comment on column core.offered_walk.risk_verdict is 'The core.risk_verdict on th
 comment on column core.offered_walk.off_street_m is 'The isolated metres in woods, parks, cemeteries and tunnels, and on paths away from streets.';
 comment on column core.offered_walk.carriageway_m is 'Metres of the walk along streets whose sidewalks are ways of their own.';
 comment on column core.offered_walk.night_penalty_m is 'Sum of length * night penalty over the walk, at every hour.';
+comment on column core.offered_walk.quiet_penalty_m is 'Sum of length * core.quiet_penalty over the walk; null by day.';
 comment on column core.offered_walk.step_free_unknown_m is 'Metres of the walk that are not known to be step-free; null unless the trip is step-free.';
 comment on column core.offered_walk.is_map_old is 'Whether a step-free walk uses a map that was imported without the tags for it.';
 comment on column core.offered_walk.pieces is 'The pieces that have a length, in walking order; null if there is none, or if no guidance was requested.';

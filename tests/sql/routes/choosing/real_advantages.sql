@@ -1,5 +1,5 @@
 -- A longer walk is offered only if it has a real advantage over the one before.
-select plan(15);
+select plan(16);
 
 -- The three ways are 600, 632 and 750 m long.
 select tests.add_town();
@@ -77,9 +77,12 @@ select alike(
 );
 
 select pg_temp.make(s, null) from unnest('{Short,Middle,Long}'::text[]) as s;
-update core.road_links set quiet_penalty = 0.1
+update core.road_links set quiet_penalty = 0.01
 where edge_id % 10 = 1;
 select is(pg_temp.offer(), 'shortest, cautious Short []', 'without crime data, a mere preference is no advantage');
+update core.road_links set quiet_penalty = 0.05
+where edge_id % 10 = 1;
+select is(pg_temp.offer(), 'shortest Short []; cautious Middle ["more_company"]', 'but a long path behind buildings is avoided');
 
 -- This way is 649 m long, and so 17 m longer than the middle one.
 select tests.add_street(6, 'Twin', 0, 0, 300, -124);
