@@ -22,7 +22,7 @@ from bench.harness.figures import p50_and_p95, seconds_of
 from bench.harness.postgres import one
 from bench.harness.processes import Process, temporary_folder
 from bench.report import Result, update_result
-from bench.routing import guided, large, large_map, services
+from bench.routing import dusk, guided, large, large_map, services
 from bench.routing.oracle import least_cost
 from bench.routing.peer import PEER, ask_valhalla, valhalla_peer
 from bench.routing.trips import (
@@ -228,7 +228,7 @@ def imports() -> list[Result]:
 
 def main() -> None:
     """Run the chosen measurements, and update their figures in result.json."""
-    parts = {"guided": guided.measure, "walks": walks, "imports": imports}
+    parts = {"guided": guided.measure, "dusk": dusk.measure, "walks": walks, "imports": imports}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--part", choices=parts, action="append", help="default: all")
     results = [each for part in parser.parse_args().part or parts for each in parts[part]()]
