@@ -119,7 +119,7 @@ begin
             ',"intersections":[', v_intersections, ']',
             ',"bannerInstructions":' || case when v_has_banners then core.banner_instructions(v_next, v_banner, v_ends_m - v_starts_m) end,
             ',"voiceInstructions":' || case when not v_has_voice then null when v_n = v_count then '[]' else core.voice_instructions(
-                p_words, p_options ->> 'voice_units', v_ends_m - v_starts_m, v_ends_m, p_options -> 'warnings',
+                p_words, p_options, v_ends_m - v_starts_m, v_ends_m,
                 case when v_n = 1 then v_clauses[1] end,
                 v_clauses[v_n + 1],
                 case when v_n = v_count - 1 then v_arrived else v_clauses[v_n + 1] end,
