@@ -192,23 +192,58 @@ def test_we_never_play_down_her_own_words(server, words, at_minute):
     assert EXCUSE not in later
 
 
-def test_every_sms_says_if_her_words_or_its_link_are_out_of_reach(server):
+def test_an_sms_has_her_words_while_its_link_is_out_of_reach(server):
     family = Outage(server)
     family.begin()
     family.wait(2)
     family.reply(family.ana, "help I am at the station")
     messages = family.wait(0.5)
-    assert "send your message to them yourself" in read_by("Ana", messages)
+    assert "Message: help I am at the station" in read_by("Mum", messages)
     assert "If the link does not open, the fault is ours" in read_by("Mum", messages)
+    family.reply(family.ana, "platform 2")
+    family.reply(family.ana, "blue coat")
+    assert re.search("platform 2.*blue coat", read_by("Mum", family.wait(3)), re.DOTALL)
     family.end()
-    assert "fault" not in read_by("Mum", family.wait(10))
+    assert not re.search("fault|Message", read_by("Mum", family.wait(10)))
 
 
-def test_she_may_add_that_the_app_does_not_work(server):
+def test_the_alarm_of_a_watch_has_the_words_that_we_did_not_understand(server):
     family = Outage(server)
     family.begin()
     family.wait(9.5)
-    family.reply(family.ana, "Home but the app wont work")
+    family.reply(family.ana, "a man keeps walking behind me")
+    messages = family.wait(15)
+    assert "Message: a man keeps walking behind me" in family.alarms[0].text
+    assert "keys may not work" in read_by("Mum", messages, "voice")
+
+
+@pytest.mark.parametrize("words", ["HOME {}", "{} I'm home", "ok, {}"])
+def test_a_code_beside_her_reply_checks_her_in_and_the_duress_code_also_alerts(server, words):
+    answers = []
+    for code in (CANCEL_CODE, "7777", DURESS_CODE):
+        family = Outage(server, code=True)
+        family.begin()
+        family.wait(11.5)
+        family.reply(family.ana, words.format(code))
+        messages = family.wait(5)
+        answers.append(re.sub(r"http\S+", "", read_by("Ana", messages)))
+        assert ("forced" in read_by("Mum", messages)) == (code == DURESS_CODE)
+        assert bool(read_by("Mum", messages)) == (code == DURESS_CODE)
+        assert code not in read_by("Mum", messages)
+    assert "You are checked in" in answers[0]
+    assert len(set(answers)) == 1
+    family.end()
+    family.deliver_queue()
+    assert "is safe" not in read_by("Mum", family.wait(5))
+    assert family.open_alerts == 1
+
+
+@pytest.mark.parametrize("words", ["Home but the app wont work", "home now, app wont load"])
+def test_she_may_add_that_the_app_does_not_work(server, words):
+    family = Outage(server)
+    family.begin()
+    family.wait(9.5)
+    family.reply(family.ana, words)
     family.wait(30)
     assert not family.alarms
 

@@ -37,10 +37,11 @@ _ADVICE = (
     "call_walker",
     "call_walker_in_outage",
     "do_not_call_walker",
+    "keys_in_outage",
     "link_in_outage",
+    "note_in_outage",
     "words_are_kept",
     "words_are_shown",
-    "words_in_outage",
 )
 _Template = tuple[str, str, str | None, str]
 """A message's name, channel, subject and body."""

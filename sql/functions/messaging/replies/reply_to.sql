@@ -19,6 +19,11 @@ declare
     );
 begin
     meaning := core.reply_meaning(p_text, p_sender, v_name);
+    -- "HOME 4711" means the same as "HOME", whichever code she has typed.
+    if meaning = 'unclear' and p_sender = 'walker' and core.has_cancel_code(p_question.user_id) then
+        select coalesce(min(m.meaning) filter (where core.is_good_news(m.meaning)), 'unclear') into meaning
+        from core.whole_reply_meaning(regexp_replace(p_text, '\m[0-9]{4,8}\M', ''), p_sender, null) as m (meaning);
+    end if;
     is_mentioned := (strpos(' ' || v_words, ' ' || v_first_name) > 0) is true;
     is_named := is_mentioned and (v_asked = meaning and p_question.state = 'waiting' or meaning = 'missing');
     if p_question.kind = 'idle' and v_words = 'help ' then

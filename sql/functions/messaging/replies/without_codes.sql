@@ -10,6 +10,7 @@ declare
     -- We search this copy, in which each character has the same place as in p_text.
     v_copy text := translate(p_text, '०१२३४५६७८९٠١٢٣٤٥٦٧٨٩０１２３４５６７８９', repeat('0123456789', 3));
     v_is_bare boolean;
+    v_is_own boolean;
     v_form text;
     v_typed text;
     v_digits text;
@@ -33,8 +34,9 @@ begin
         while v_at > 0 loop
             v_typed := regexp_substr(v_copy, v_form, v_at);
             v_digits := translate(v_typed, ' .-', '');
-            if length(v_digits) between 4 and 8 and (
-                v_is_bare or ops.may_be_code(p_own_id, v_digits) or v_typed ~ '^[0-9]{6}$' and exists (
+            v_is_own := case when length(v_digits) between 4 and 8 then ops.try_texted_code(p_own_id, v_digits) end;
+            if v_is_own is not null and (
+                v_is_own or v_is_bare or v_typed ~ '^[0-9]{6}$' and exists (
                     select from core.outbound_messages as m
                     where m.address = any(core.sender_numbers(p_from)) and m.not_after > now()
                         and m.template in ('sign_up', 'reset_password', 'verify')

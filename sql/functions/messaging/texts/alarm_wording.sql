@@ -13,7 +13,7 @@ declare
     v_at timestamptz;
 begin
     if v_known < p_alert.news then
-        select array_agg(e.content ->> 'message' order by e.number desc), bool_or(e.event = 'reopened')
+        select array_agg(e.content ->> 'message' order by e.number), bool_or(e.event = 'reopened')
         into v_texts, v_is_reopened
         from core.alert_events as e
         where e.alert_id = p_alert.alert_id and e.event in ('replied', 'reopened')
@@ -76,7 +76,7 @@ begin
     end if;
     return jsonb_strip_nulls(jsonb_build_object(
         'template', v_template, 'advice', v_advice, 'raised_at', v_at, 'received_at', v_at,
-        'note', case v_template when 'wrote' then v_texts[1] end
+        'note', case v_template when 'wrote' then right(array_to_string(v_texts, ' / '), 1000) end
     ));
 end
 $$;

@@ -10,7 +10,6 @@ declare
     v_body text := core.with_emergency_number(v_text ->> 'body', p_channel, p_emergency_number);
     v_one_way text;
     v_channel record;
-    v_names constant text := concat_ws(' ', p_template, p_advice);
     v_phrase core.reply_requests;
 begin
     if p_advice is not null then
@@ -24,15 +23,22 @@ begin
     from core.channels as k where k.channel = p_channel;
     if v_text is null then
         return null;
-    elsif v_channel.texts_of <> 'sms' then
+    end if;
+    -- The texts assume that links open and that keys reach us. Those for an outage say the opposite themselves.
+    if v_channel.is_outage and concat(p_template, p_advice) !~ 'outage' then
+        v_body := concat_ws(' ', v_body, core.message_template(case
+            when v_channel.texts_of = 'sms' and strpos(v_body, '{link}') > 0 then 'link_in_outage'
+            when v_channel.texts_of = 'voice' and v_text ->> 'body' ~ '\m1\M' then 'keys_in_outage'
+        end, 'sms', p_language) ->> 'body');
+    end if;
+    if v_channel.texts_of <> 'sms' then
         return json_build_object('subject', v_text ->> 'subject', 'body', v_body);
     end if;
-    -- Most texts assume that links open, and that a message can be read on the alert's page.
-    if v_channel.is_outage and v_names !~ 'outage' then
-        v_body := concat_ws(' ', v_body, core.message_template(case
-            when v_names ~ 'reply_(sos_raised|passed_on|helped|shown)|words_are' then 'words_in_outage'
-            when strpos(v_body, '{link}') > 0 then 'link_in_outage'
-        end, 'sms', p_language) ->> 'body');
+    -- Her words are usually on the alert's page. The worker drops their line if there are none.
+    if v_channel.is_outage then
+        v_body := replace(v_body, e'{position}\n', concat(
+            e'{position}\n', core.message_template('note_in_outage', 'sms', p_language) ->> 'body', e'\n'
+        ));
     end if;
     v_one_way := v_body;
     -- Begin with the longest phrase, because it may contain a shorter one.

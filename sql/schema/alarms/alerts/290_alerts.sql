@@ -289,7 +289,7 @@ comment on column core.alert_settings.kept_duress_digest is 'The duress code fro
 comment on column core.alert_settings.kept_guesses is 'How many cancel codes have been set since the real settings were kept. Only the first five can restore them by being the real code.';
 comment on column core.alert_settings.reset_due_at is 'When the codes and the countdown will be removed; null if no reset was requested.';
 comment on column core.alert_settings.is_reset_held is 'Whether a reset has removed the codes only from the walker''s side, because a hidden alert is open.';
-comment on column core.alert_settings.compared_numbers is 'How many numbers ops.may_be_code has checked on compared_on.';
+comment on column core.alert_settings.compared_numbers is 'How many numbers ops.try_texted_code has checked on compared_on.';
 create index if not exists alert_settings_resets on core.alert_settings (reset_due_at) where reset_due_at is not null or is_reset_held;
 
 grant select, insert, update on core.alerts, core.alert_deliveries, core.alert_aliases, core.alert_chains

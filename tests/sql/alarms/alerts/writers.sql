@@ -43,7 +43,7 @@ select set_eq(
 );
 select set_eq(
     $$select name from sources where source ~ 'core\.alert_code_digest'$$,
-    '{core.try_code,core.set_alert_settings,ops.may_be_code}'::text[],
+    '{core.try_code,core.set_alert_settings,ops.try_texted_code}'::text[],
     'one function checks the cancel code, one sets it, and one hides it in texts'
 );
 select set_eq(
