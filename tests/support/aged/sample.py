@@ -57,6 +57,8 @@ class _Person:
         self._db, self._home = db, (lon, lat)
         for channel in ("sms", "email", "voice", "web_push"):
             self._call("tasks.offer_channel", channel, [""])
+        # A sender's rate would hold back the second SMS.
+        db.execute("update core.senders set per_second = null")
         self._call("auth.request_code", "sign_up", "email", _EMAIL, "en", None)
         code = self._receive(_EMAIL)["code"]
         with ThreadPoolExecutor() as pool:  # The caller may be inside an event loop.
