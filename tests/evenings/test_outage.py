@@ -327,6 +327,21 @@ def test_her_queued_arrival_ends_no_alarm_that_an_sos_has_joined(server, has_cod
     assert family.open_alerts == 1
 
 
+@pytest.mark.parametrize("has_code", [False, True])
+@pytest.mark.parametrize("arrived_s", [540, 720])
+def test_her_queued_arrival_ends_the_alarm_only_if_her_words_are_older(server, has_code, arrived_s):
+    family = Outage(server, code=has_code)
+    family.begin()
+    family.wait(9.5)
+    family.reply(family.ana, "there is a man in my hallway")
+    family.wait(4)
+    assert family.alarms
+    family.end()
+    family.deliver_queue(arrived_s)
+    assert ("is safe" in read_by("Mum", family.wait(5))) == (arrived_s == 720)
+    assert family.open_alerts == (arrived_s == 540)
+
+
 @pytest.mark.parametrize("case", ["no_outage", "not_seen_there", "after_alarm", "duress", "forced"])
 def test_no_other_arrival_gets_past_her_cancel_code(server, case):
     family = Outage(server, code=True)

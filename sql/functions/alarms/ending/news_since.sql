@@ -18,6 +18,8 @@ begin
                 -- Her SOS may have waited in the same queue. That of another alert may come from a slow clock.
                 when e.event in ('raised', 'joined')
                     then (p_is_named and (e.content ->> 'pressed_at')::timestamptz <= p_said_at) is not true
+                -- Her watch has kept these words from before the alarm, so they may be older than the all-clear.
+                when e.content ? 'is_kept' then (e.content ->> 'pressed_at')::timestamptz > p_said_at
                 when e.event = 'replied' then e.content ->> 'by' = 'walker'
                     -- The all-clear may be this very text, if it was found late.
                     and (e.content ->> 'pressed_at')::timestamptz is distinct from p_said_at

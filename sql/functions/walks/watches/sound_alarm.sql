@@ -34,7 +34,7 @@ begin
         v_watch.alert_id, v_watch.user_id, v_watch.journey_id, v_watch.reason, null, null,
         v_replies[cardinality(v_replies)].content ->> 'text', null, false
     );
-    perform core.append_alert_event((core.alert_of_watch(v_watch)).alert_id, 'replied', null, jsonb_build_object('message', r.content -> 'text', 'pressed_at', r.at))
+    perform core.append_alert_event((core.alert_of_watch(v_watch)).alert_id, 'replied', null, jsonb_build_object('message', r.content -> 'text', 'pressed_at', r.at, 'is_kept', true))
     from unnest(v_replies) as r;
     return json_build_object('journey_id', v_watch.journey_id, 'alert_id', v_watch.alert_id);
 end
