@@ -1,7 +1,6 @@
 """Decide from an OSM object's tags whether it is a way into a place, or stands in the way."""
 
 from ops.loading.places.tags import Drawing, Tags
-from ops.loading.streets import steps
 from ops.loading.tag_rules import Rules
 
 _HOURS = ("opening_hours", "access:conditional", "foot:conditional", "locked:conditional")
@@ -37,7 +36,7 @@ def entrance(tags: Tags, rules: Rules) -> str | None:
 def wheelchair(tags: Tags, rules: Rules, *, is_door: bool) -> str | None:
     """Return whether wheels get in at a door, or into a place: "yes", "limited", "no" or None."""
     if not is_door:
-        # The width or the surface of a place says nothing about its door.
+        # The surface of a place says nothing about its door.
         tags = {
             key.removeprefix("entrance:"): value
             for key, value in tags.items()
@@ -47,11 +46,12 @@ def wheelchair(tags: Tags, rules: Rules, *, is_door: bool) -> str | None:
     if rules.doubtful_for_wheels.matches_part({"wheelchair": tags.get("wheelchair", "")}):
         return "limited"
     if not rules.fit_for_wheels.matches(tags):
-        if steps.barrier(tags, rules):
+        has_ramp = rules.wheelchair_ramp.matches(tags)
+        has_steps = rules.steps.matches_part(tags) or tags.get("step_count", "0") not in ("0", "no")
+        barriers = rules.unfit_for_wheels, rules.narrow, rules.raised_kerb
+        if (has_steps and not has_ramp) or any(each.matches_part(tags) for each in barriers):
             return "no"
-        if steps.is_doubtful(tags, rules):
-            return "limited"
-        if not rules.wheelchair_ramp.matches(tags):
+        if not has_ramp:
             return None
     # A door for the staff must not draw visitors away from the main one.
     return "yes" if not is_door or _is_public(tags, rules) else None
