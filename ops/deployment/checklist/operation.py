@@ -41,6 +41,7 @@ with recent as (
         status = 'failed' or (sent_at is null and error is not null) as has_failed
     from core.outbound_messages
     where created_at > now() - interval '1 hour' and (sent_at is not null or error is not null)
+        and (error like 'withheld %') is not true
     union all
     select channel, encode(address_digest, 'hex'), queued_at, error,
         state = 'failed' or sent_at is null

@@ -97,6 +97,7 @@ def test_failures_for_three_recipients_in_a_row_are_a_problem(own_db: psycopg.Co
         (found,) = (each for each in printed if each["subject"] == "messages")
         return found["level"], found["text"]
 
+    assert after("ann", "bea", "cy", error="withheld because the warning is over")[0] == "ok"
     assert after("ann", "ann", "bea", error="smtp: 550") == (
         "warning",
         '3 of 3 messages by email failed in the last hour, most recently with "smtp: 550"',

@@ -67,11 +67,11 @@ begin
             where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.ended_at is null
                 and (v_message.channel <> 'voice' or w.state = 'overdue')
         ) then
-            perform core.note_message_failed(v_message.claim_id, 'the warning is over', null, true);
+            perform core.note_message_failed(v_message.claim_id, 'withheld because the warning is over', null, true);
             return null;
         end if;
     elsif v_message.template = 'own_alarm_raised' and not core.shows_open_alert(v_message.user_id, null) then
-        perform core.note_message_failed(v_message.claim_id, 'the alarm is over', null, true);
+        perform core.note_message_failed(v_message.claim_id, 'withheld because the alarm is over', null, true);
         return null;
     end if;
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id;
