@@ -35,13 +35,12 @@ def entrance(tags: Tags, rules: Rules) -> str | None:
 
 def wheelchair(tags: Tags, rules: Rules, *, is_door: bool) -> str | None:
     """Return whether wheels get in at a door, or into a place: "yes", "limited", "no" or None."""
-    if not is_door:
-        # The surface of a place says nothing about its door.
-        tags = {
-            key.removeprefix("entrance:"): value
-            for key, value in tags.items()
-            if key.startswith(("wheelchair", "step_count", "ramp:", "door", "entrance:"))
-        }
+    # The surface of a place says nothing about its door.
+    tags = {
+        key.removeprefix("entrance:"): value
+        for key, value in tags.items()
+        if is_door or key.startswith(("wheelchair", "step_count", "ramp:", "door", "entrance:"))
+    }
     # A mapper's verdict outweighs the details, because a single step may have a portable ramp.
     if rules.doubtful_for_wheels.matches_part({"wheelchair": tags.get("wheelchair", "")}):
         return "limited"

@@ -15,7 +15,6 @@ from ops.loading.tag_rules import Rules, Tags
 BARRIERS = (None, "steps", "escalator", "stile", "ladder", "kerb", "narrow", "unfit", "difficult")
 """The values of core.road_edges.step_barrier."""
 _SLOPE = re.compile(r"(\d*[.,]?\d+)(?:\s*(?::|in)\s*([1-9]\d*(?:\.\d+)?))?")
-_SIDEWALKS = ("sidewalk:", "sidewalk:both:", "sidewalk:left:", "sidewalk:right:", "footway:")
 
 
 def conveyance(tags: Tags, rules: Rules) -> str | None:
@@ -94,7 +93,7 @@ def is_kerb_low(tags: Tags, rules: Rules) -> bool | None:
 
 def _slope_percent(tags: Tags) -> float:
     """Return the steepest slope in a value such as "-8 %", "5-12%", "10°" or "1:12", or 0."""
-    text = (tags.get("incline") or "").lower()
+    text = f"{tags.get('incline') or ''}; {tags.get('incline:across') or ''}".lower()
     slope = max(
         (
             float(rise.replace(",", ".")) * (100 / float(run) if run else 1)
@@ -113,17 +112,25 @@ def _is_soft_or_steep(tags: Tags, rules: Rules) -> bool:
     )
 
 
-def is_difficult(tags: Tags, rules: Rules) -> bool:
-    """Return whether a path is so soft or steep that wheels should take another way."""
-    is_vouched_for = rules.fit_for_wheels.matches(tags) or rules.wheelchair_ramp.matches(tags)
-    return not is_vouched_for and _is_soft_or_steep(tags, rules)
+def is_difficult(tags: dict[str, str], rules: Rules, *, is_street: bool = False) -> bool:
+    """Return whether a way is so soft or steep that wheels should take another."""
+    if rules.fit_for_wheels.matches(tags) or rules.wheelchair_ramp.matches(tags):
+        return False
+    if not is_street:
+        return _is_soft_or_steep(tags, rules)
+    # The sidewalks have the slope of their street, but not its surface.
+    sides = (
+        {"incline": tags.get("incline", "")} | _sidewalk(tags, side) for side in ("left", "right")
+    )
+    return all(rules.unfit_for_wheels.matches_part(s) or is_difficult(s, rules) for s in sides)
 
 
 def is_known_as_fit(tags: dict[str, str], rules: Rules) -> bool:
     """Return whether a tag says that a way without a barrier suits wheels, and none denies it."""
     if rules.wheelchair_ramp.matches(tags) and _has_steps(tags, rules):
         return True  # The other tags describe the steps beside the ramp.
-    if any(_speaks_against(part, rules) for part in (tags, *_sidewalks(tags))):
+    parts = tags, _sidewalk(tags, "left"), _sidewalk(tags, "right")
+    if any(_speaks_against(part, rules) for part in parts if part):
         return False
     if rules.fit_for_wheels.matches(tags) or rules.wheelchair_ramp.matches(tags):
         return True
@@ -132,13 +139,14 @@ def is_known_as_fit(tags: dict[str, str], rules: Rules) -> bool:
     return rules.smooth.matches(tags)
 
 
-def _sidewalks(tags: dict[str, str]) -> list[dict[str, str]]:
-    """Return the tags of a way's sidewalks, such as surface=sett for sidewalk:left:surface=sett."""
-    found = (
-        {key.removeprefix(side): value for key, value in tags.items() if key.startswith(side)}
-        for side in _SIDEWALKS
-    )
-    return list(filter(None, found))
+def _sidewalk(tags: dict[str, str], side: str) -> dict[str, str]:
+    """Return the tags of one sidewalk, such as surface=sett for sidewalk:left:surface=sett."""
+    return {
+        key.removeprefix(prefix): value
+        for prefix in ("footway:", "sidewalk:", "sidewalk:both:", f"sidewalk:{side}:")
+        for key, value in tags.items()
+        if key.startswith(prefix)
+    }
 
 
 def _speaks_against(tags: Tags, rules: Rules) -> bool:

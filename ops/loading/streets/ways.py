@@ -63,6 +63,7 @@ def _unnamed(tags: dict[str, str], rules: Rules, is_area: bool) -> Way | None:
         step_barrier=barrier,
         is_step_free_known=not barrier and steps.is_known_as_fit(tags, rules),
         # She would only exchange a steep sidewalk for the carriageway beside it.
-        is_difficult=not is_beside_kerb and steps.is_difficult(tags, rules),
+        is_difficult=(is_road or not is_beside_kerb)
+        and steps.is_difficult(tags, rules, is_street=is_road),
         conveyance=steps.conveyance(tags, rules),
     )

@@ -151,7 +151,7 @@ def test_a_step_free_walk_says_what_the_map_does_not_know(walk: Any) -> None:
     found = walk(trip("plain"), step_free=True)
     assert found["step_free_unknown_m"] == about(300)
     assert "step_free_unknown" in found["cautions"]
-    assert "does not say whether the way is step-free" in found["notice"]
+    assert "the way is not known to be step-free" in found["notice"]
     assert walk(trip("steps"), step_free=True)["step_free_unknown_m"] == 0
     assert walk(trip("plain"), step_free=True, aversions=[3.0])["step_free_unknown_m"] == about(300)
     assert walk(trip("plain"))["step_free_unknown_m"] is None

@@ -45,6 +45,7 @@ DOORS = {
     "steps at the main door": (hospital("", "", STEPS), BACK, None),
     "main door unfit": (hospital("wheelchair=no", "", PATH), BACK, None),
     "main door with a step": (hospital("step_count=2", ""), BACK, None),
+    "a step on the entrance": (hospital("entrance:step_count=3", ""), BACK, None),
     "main door limited": (hospital("wheelchair=limited", "wheelchair=yes"), BACK, None),
     "only the side door known": (hospital("", "wheelchair=designated"), BACK, None),
     "both doors fit": (hospital("wheelchair=yes", "wheelchair=yes"), FRONT, None),
@@ -58,6 +59,8 @@ DOORS = {
 AVOIDED = {
     "grass": [ROUND, ("highway=path|surface=grass", DIRECT)],
     "steep": [ROUND, (f"{PATH}|incline=-25 %", DIRECT)],
+    "steep street": [ROUND, (f"{STREET}|incline=25%", DIRECT)],
+    "unfit sidewalks": [ROUND, (f"{STREET}|sidewalk:both:wheelchair=no", DIRECT)],
     "step area from side to side": square(box("area:highway=steps", 195, -60, 205, 67)),
     "wall from side to side": square(("barrier=retaining_wall", [(200, -60), (200, 67)])),
     "wide steps": square((f"{STEPS}|width=140", [(195, 0), (205, 0)])),
@@ -72,6 +75,8 @@ SCENES = {
     **AVOIDED,
     **PASSED,
     "steps below": square((f"{STEPS}|tunnel=yes", [(195, 0), (205, 0)])),
+    "metro": [(STREET, DIRECT), ("railway=subway_entrance|entrance=yes|wheelchair=no", [FRONT])],
+    "one rough sidewalk": [ROUND, (f"{STREET}|sidewalk:left:surface=gravel", DIRECT)],
     "only grass": [("highway=path|surface=grass", DIRECT)],
 }
 
@@ -174,6 +179,16 @@ def test_she_goes_round_the_steps_of_a_square_and_is_warned(walk: Any, scene: st
 def test_steps_below_a_square_are_not_in_her_way(walk: Any) -> None:
     found = walk("steps below")
     assert (found["length_m"], found["step_free_unknown_m"]) == (pytest.approx(400, abs=3), 0)
+
+
+def test_a_door_without_a_building_is_marked_too(walk: Any) -> None:
+    assert walk("metro", end=FRONT)["end_obstacle"] == "inaccessible"
+
+
+def test_a_street_with_one_rough_sidewalk_stays_open_with_a_warning(walk: Any) -> None:
+    found = walk("one rough sidewalk", aversions=[0])
+    assert found["step_free_unknown_m"] == pytest.approx(400, abs=3)
+    assert "It may be rough or steep" in found["warning"]
 
 
 def test_grass_alone_never_leaves_her_without_a_walk(walk: Any) -> None:

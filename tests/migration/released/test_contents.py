@@ -28,6 +28,7 @@ RENEWED = {
     "core.installed_files",
     "core.installed_objects",
     "core.installed_replies",
+    "core.meanings",
     "core.message_templates",
     "core.numbering_plans",
     "core.plan_evidence",

@@ -16,8 +16,9 @@ begin
         return coalesce(core.wheelchair_tag('building', p_position), 'unknown');
     end if;
     v_in := core.way_in(p_city_id, p_position);
+    -- The position itself may be a door without a building, such as that of a metro station.
     select t.access into v_access
-    from st_dump(st_collect(v_in.doors, v_in.all_doors)) as d
+    from st_dump(coalesce(st_collect(v_in.doors, v_in.all_doors), p_position)) as d
     cross join lateral core.wheelchair_tag('door', d.geom) as t (access)
     order by array_position(array['yes', null, 'limited', 'no'], t.access)
     limit 1;

@@ -21,7 +21,9 @@ begin
         case
             when p_other.fast_m - p_route.fast_m >= v_least_m then 'less_traffic'
             when p_other.carriageway_m - p_route.carriageway_m >= v_least_m and v_counts_sidewalk then 'less_traffic'
-            when core.crossing_danger(p_route) < core.crossing_danger(p_other) then 'less_traffic'
+            -- More fast road can outweigh a crossing. It has the same weight as in core.earns_label.
+            when core.crossing_danger(p_route) + 4 * greatest(p_route.fast_m - p_other.fast_m, 0)
+                < core.crossing_danger(p_other) then 'less_traffic'
         end,
         case when p_other.step_free_unknown_m - p_route.step_free_unknown_m >= v_least_m then 'more_step_free' end
     ], null);

@@ -34,7 +34,7 @@ begin
         case when v_carriageway_m > c_junction_m then format(
             'For %s m, the walk follows the carriageway instead of the sidewalk.', round(v_carriageway_m)) end,
         case when v_report.step_free_unknown_m > 0 then format(
-            'For %s of the walk''s %s m, the map does not say whether the way is step-free.',
+            'For %s of the walk''s %s m, the way is not known to be step-free. It may be rough or steep.',
             round(v_report.step_free_unknown_m), round(core.rounded(p_walk.length_m, 0.1))) end), '');
     return v_report;
 end

@@ -1,5 +1,5 @@
 -- Tests the keywords by which apps describe a walk.
-select plan(14);
+select plan(15);
 
 create function pg_temp.walk(p_changes jsonb) returns core.offered_walk language sql as $$
 select jsonb_populate_record(
@@ -25,6 +25,11 @@ from (
     ('{"exposure_m": 200, "isolated_m": 30, "fast_m": 30}', '{less_crime,less_isolation,less_traffic}'),
     ('{"unmarked_crossings": [{"crossing": "unmarked"}]}', '{less_traffic}')
 ) as t (other, gains);
+
+select is(
+    core.route_advantages(pg_temp.walk('{"fast_m": 220}'), pg_temp.walk('{"unmarked_crossings": [{"crossing": "unmarked"}]}')),
+    '{}', 'much more fast road is not less traffic'
+);
 
 select is(core.earns_label(pg_temp.walk(t.walk::jsonb), pg_temp.walk(t.shortest::jsonb), true), t.is_earned, t.why)
 from (
