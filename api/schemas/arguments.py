@@ -103,7 +103,8 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
         "aversions": about(
             {**list_of(NUMBER), "minItems": 1, "maxItems": 5},
             "1 to 5 weights of risk, from 0 to 100: a street costs length * (1 + aversion * risk). "
-            "You get the best walk for each, however long, unless you also set max_detour.",
+            "You get the best walk for each, however long, unless you also set max_detour. By "
+            "default, we choose among the walks for 0, 3 and 12.",
         ),
         "max_detour": about(
             schema_of("double precision"),
