@@ -21,8 +21,6 @@ def publish(folder: Path) -> None:
     """Write the result of all parts that have run. Each figure keeps its own commit and date."""
     parts = {
         "limit": _of_limit,
-        "young/limit": partial(_of_other_machine, "young database"),
-        "busy_host/limit": partial(_of_other_machine, "busy host"),
         "step": _of_step,
         "hold": _of_hold,
         "overload": _of_overload,
@@ -85,10 +83,6 @@ def _of_step(measured: Measured) -> list[Result]:
         Result(f"{name}: calls refused or failed", _failed(step), "calls", goal="<= 0"),
         *_of_losses("step", measured["losses"]),
     ]
-
-
-def _of_other_machine(name: str, measured: Measured) -> list[Result]:
-    return [Result(f"{name}: users at the limit", measured["limit"], "users")]
 
 
 def _error(name: str, predicted: float, used: float) -> Result:
