@@ -90,10 +90,18 @@ class CostSets:
 
     def exact(self, key: Key, links: Numbers) -> Floats:
         """Return the exact costs of some links, from a set if one is ready."""
-        if found := self.ready.get(replace(key, closures="", is_step_free=False)):
+        if found := self.ready.get(replace(key, closures="")):
             return np.asarray(found.exact)[links]
+        return self._computed(key, links)
+
+    def _computed(self, key: Key, links: Numbers | slice) -> Floats:
         return self._networks[key.city_id].costs(
-            key.week_hour, key.aversion, links, is_dark=key.is_dark, lamps_off=key.lamps_off
+            key.week_hour,
+            key.aversion,
+            links,
+            is_dark=key.is_dark,
+            lamps_off=key.lamps_off,
+            is_step_free=key.is_step_free,
         )
 
     def pin(self, keys: Sequence[Key]) -> list[Key]:
@@ -134,9 +142,7 @@ class CostSets:
         network, size = self._networks[key.city_id], self._size_of(key.city_id)
         while self.size + size > self.limit:
             del self.ready[next(each for each in self.ready if each not in self._pinned)]
-        exact = network.costs(
-            key.week_hour, key.aversion, is_dark=key.is_dark, lamps_off=key.lamps_off
-        )
+        exact = self._computed(key, slice(None))
         closed = network.closures.during(key.month, key.minutes)
         # The key may come from a search in the previous map, in which other ways were closed.
         key = replace(key, closures=closed.digest)

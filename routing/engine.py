@@ -331,10 +331,13 @@ def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool
     """Return whether a walk passes a closed way, a closed gate or a barrier to a step-free trip.
 
     The links on which the walk starts and ends are exempt, and so are gates at its start and
-    destination.
+    destination. A difficult link counts anywhere, because another walk may then be cheaper.
     """
-    passed = {link for link, _, _ in walk} - {start[0], end[0]}
-    if trip.is_step_free and trip.network.is_step_barrier[list(passed)].any():
+    network, used = trip.network, {link for link, _, _ in walk}
+    passed = used - {start[0], end[0]}
+    if trip.is_step_free and (
+        network.is_step_barrier[list(passed)].any() or network.is_difficult[list(used)].any()
+    ):
         return True
     if not passed.isdisjoint(trip.closed.links):
         return True

@@ -25,6 +25,8 @@ than `NEVER`, the cost that marks a closed arc.
 """
 _THRESHOLD_M = 20_000
 """As in core.threshold_cost."""
+_DIFFICULT = 10
+"""As in core.path_arcs."""
 
 
 @dataclass(frozen=True)
@@ -103,6 +105,8 @@ class Network:
     """Whether the link leads onto private ground."""
     is_step_barrier: NDArray[np.bool_]
     """Whether a step-free walk must not use the link."""
+    is_difficult: NDArray[np.bool_]
+    """Whether the link costs a step-free walk more."""
     hours: dict[int, Hour]
     closures: Closures
     hierarchy: Hierarchy
@@ -160,6 +164,7 @@ class Network:
         *,
         is_dark: bool = False,
         lamps_off: Sequence[str] = (),
+        is_step_free: bool = False,
     ) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
         crossing = self.crossing_penalty[links]
@@ -171,6 +176,8 @@ class Network:
         risk += self.base_penalty[links] + night
         units = units_per_metre(aversion, is_dark=is_dark)
         costs: Floats = units * self.length_m[links] * (1 + aversion * risk)
+        if is_step_free:
+            costs[self.is_difficult[links]] *= _DIFFICULT
         costs[self.is_threshold[links]] += units * _THRESHOLD_M * (1 + aversion)
         return costs
 

@@ -79,6 +79,7 @@ def read(
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         [[thresholds]] = connection.execute("select routing.thresholds(%s)", [city_id]).fetchall()
         [[barriers]] = connection.execute("select routing.step_barriers(%s)", [city_id])
+        [[difficult]] = connection.execute("select routing.difficult_edges(%s)", [city_id])
         [[is_proven]] = connection.execute("select routing.is_risk_proven(%s)", [city_id])
         timed = connection.execute("select * from routing.timed_lamps(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
@@ -121,6 +122,7 @@ def read(
         unlit_penalty=unlit_penalty,
         is_threshold=np.isin(links["edge_id"], thresholds),
         is_step_barrier=np.isin(links["edge_id"], barriers),
+        is_difficult=np.isin(links["edge_id"], difficult),
         hours={
             hour: Hour(np.array(every), np.array(street), mean, is_proven)
             for hour, every, street, mean in hours

@@ -300,7 +300,7 @@ def cut(ways: Ways, rules: Rules) -> Streets:
     )
     if not len(edges.way):
         raise OperatorError("the map holds no walkable way that is open to the public")
-    restrictions.bar_difficult(edges, ways.ways, ways.dividers, access, step_barrier)
+    restrictions.mark_difficult(edges, ways.ways, ways.dividers, access, step_barrier)
 
     where, vertex = numbered(edges.ends.ravel())
     source, target = vertex.reshape(-1, 2).T

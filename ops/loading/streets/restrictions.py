@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 
 from ops.loading.streets import estates, steps, walkable
-from ops.loading.streets.arrays import Flags, Integers, components
+from ops.loading.streets.arrays import Flags, Integers
 from ops.loading.streets.barriers import Barriers
 from ops.loading.streets.edges import Edges, split
 from ops.loading.streets.features import Way
@@ -61,36 +61,22 @@ def apply(
     )
 
 
-def bar_difficult(
+def mark_difficult(
     edges: Edges,
     ways: Sequence[Way],
     dividers: Sequence[Any],
     access: estates.Access,
     barrier: Integers,
 ) -> None:
-    """Note in `barrier` the difficult edges whose ends another way joins.
-
-    The others stay open, because a walker on a grass path or in a house at its end would otherwise
-    get no step-free walk at all. They form a spanning forest, so none of them is a short cut.
-    """
+    """Note in `barrier` the other edges that are soft or steep, or pass what divides a square."""
     import shapely  # Imported late, so that other `saferoute` commands start faster.
-    from scipy.cluster.hierarchy import DisjointSet
 
-    flags = [
-        (w.is_difficult, w.is_area, not w.step_barrier, w.is_private or bool(w.hours)) for w in ways
-    ]
-    is_difficult, is_area, is_free, is_restricted = np.array(flags, bool)[edges.way].T
-    if dividers:
-        on_squares = np.flatnonzero(is_area)
-        lines = [shapely.linestrings(edges.lonlat[a : b + 1]) for a, b in edges.spans[on_squares]]
-        is_difficult[on_squares[shapely.STRtree(lines).query(dividers, "intersects")[1]]] = True
+    flags = [(way.is_difficult, way.is_area, not way.step_barrier) for way in ways]
+    is_difficult, is_area, is_free = np.array(flags, bool)[edges.way].T
     is_free &= barrier == 0
-    is_restricted |= access.is_threshold
-    firm = edges.ends[is_free & ~is_difficult & ~is_restricted]
-    part = components(firm[:, 0], firm[:, 1], len(edges.node))[1][edges.ends]
-    order = np.lexsort((edges.length_m(), is_restricted))
-    order = order[(is_free & is_difficult)[order]]
-    joined = DisjointSet(part[order].ravel().tolist())
-    for edge in order:
-        if not joined.merge(*part[edge].tolist()):
-            barrier[edge] = steps.BARRIERS.index("difficult")
+    # Ten times the cost of a threshold would exceed the route engine's integers.
+    barrier[is_difficult & is_free & ~access.is_threshold] = steps.BARRIERS.index("difficult")
+    if dividers and len(on_squares := np.flatnonzero(is_area & is_free)):
+        lines = [shapely.linestrings(edges.lonlat[a : b + 1]) for a, b in edges.spans[on_squares]]
+        divided = on_squares[shapely.STRtree(lines).query(dividers, "intersects")[1]]
+        barrier[divided] = steps.BARRIERS.index("unfit")

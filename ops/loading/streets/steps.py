@@ -118,10 +118,10 @@ def is_difficult(tags: dict[str, str], rules: Rules, *, is_street: bool = False)
         return False
     if not is_street:
         return _is_soft_or_steep(tags, rules)
-    # The sidewalks have the slope of their street, but not its surface.
-    sides = (
-        {"incline": tags.get("incline", "")} | _sidewalk(tags, side) for side in ("left", "right")
-    )
+    # Sidewalks have the slope of their street, but not its surface.
+    has_sidewalk = tags.get("sidewalk") in ("both", "left", "right", "yes")
+    shared = {"incline": tags.get("incline", "")} if has_sidewalk else tags
+    sides = (shared | _sidewalk(tags, side) for side in ("left", "right"))
     return all(rules.unfit_for_wheels.matches_part(s) or is_difficult(s, rules) for s in sides)
 
 

@@ -135,7 +135,7 @@ def test_a_whole_way_can_be_a_barrier(metres: Metres, scene) -> None:
 
 @pytest.mark.parametrize("scene", IS_KNOWN, ids=" ".join)
 def test_a_way_is_known_as_step_free_only_if_the_map_says_so(metres: Metres, scene) -> None:
-    assert metres(scene, "step_barrier") == {None: 100}
+    assert metres(scene, "step_barrier") in ({None: 100}, {"difficult": 100})
     assert metres(scene, "is_step_free_known") == {IS_KNOWN[scene]: 100}
 
 

@@ -60,6 +60,7 @@ AVOIDED = {
     "grass": [ROUND, ("highway=path|surface=grass", DIRECT)],
     "steep": [ROUND, (f"{PATH}|incline=-25 %", DIRECT)],
     "steep street": [ROUND, (f"{STREET}|incline=25%", DIRECT)],
+    "cobbled street": [ROUND, ("highway=residential|surface=cobblestone", DIRECT)],
     "unfit sidewalks": [ROUND, (f"{STREET}|sidewalk:both:wheelchair=no", DIRECT)],
     "step area from side to side": square(box("area:highway=steps", 195, -60, 205, 67)),
     "wall from side to side": square(("barrier=retaining_wall", [(200, -60), (200, 67)])),
@@ -77,6 +78,10 @@ SCENES = {
     "steps below": square((f"{STEPS}|tunnel=yes", [(195, 0), (205, 0)])),
     "metro": [(STREET, DIRECT), ("railway=subway_entrance|entrance=yes|wheelchair=no", [FRONT])],
     "one rough sidewalk": [ROUND, (f"{STREET}|sidewalk:left:surface=gravel", DIRECT)],
+    "some gravel": [
+        *(ROUND, (PATH, [(0, 0), (195, 0)]), (PATH, [(205, 0), (400, 0)])),
+        ("highway=path|surface=gravel", [(195, 0), (205, 0)]),
+    ],
     "only grass": [("highway=path|surface=grass", DIRECT)],
 }
 
@@ -193,7 +198,23 @@ def test_a_street_with_one_rough_sidewalk_stays_open_with_a_warning(walk: Any) -
 
 def test_grass_alone_never_leaves_her_without_a_walk(walk: Any) -> None:
     assert walk("only grass")["step_free_unknown_m"] == pytest.approx(400, abs=3)
-    assert walk("grass", start=(150, 0))["start_obstacle"] == "steps"
+
+
+@pytest.mark.parametrize("scene", ["grass", "steep street"])
+def test_she_reaches_her_own_door_and_her_neighbour_on_a_difficult_way(
+    walk: Any, scene: str
+) -> None:
+    for start, length_m in (((0, 0), 150), ((230, 0), 80)):
+        found = walk(scene, start, (150, 0))
+        assert found["length_m"] == pytest.approx(length_m, abs=3)
+        assert (found["start_obstacle"], found["end_obstacle"]) == (None, None)
+        assert "rough or steep" in found["warning"]
+
+
+def test_she_takes_a_difficult_way_if_the_other_is_barred_or_far_longer(walk: Any) -> None:
+    circle = dict(zip(("lon", "lat"), at("grass", (200, 200)), strict=True), radius_m=30)
+    assert walk("grass", keep_away=[circle])["length_m"] == pytest.approx(400, abs=3)
+    assert walk("some gravel")["length_m"] == pytest.approx(400, abs=3)
 
 
 @pytest.mark.parametrize("scene", HELP)

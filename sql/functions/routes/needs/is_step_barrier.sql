@@ -1,7 +1,7 @@
 create or replace function core.is_step_barrier(p_edge core.road_edges) returns boolean
 language sql immutable parallel safe security invoker
 as $$
-select p_edge.step_barrier is not null or (p_edge.highway = 'steps' and p_edge.is_step_free_known is null)
+select (p_edge.step_barrier <> 'difficult') is true or (p_edge.highway = 'steps' and p_edge.is_step_free_known is null)
 $$;
 
 comment on function core.is_step_barrier(core.road_edges) is

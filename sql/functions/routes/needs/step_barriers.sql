@@ -16,7 +16,9 @@ begin
             select e.edge_id from core.road_edges as e where e.city_id = p_city_id and core.is_step_barrier(e)
         );
     end if;
-    return array(select e.edge_id from core.road_edges as e where e.city_id = p_city_id and e.step_barrier is not null);
+    return array(
+        select e.edge_id from core.road_edges as e where e.city_id = p_city_id and e.step_barrier <> 'difficult'
+    );
 end
 $$;
 

@@ -9,7 +9,7 @@ set enable_seqscan = 'off'
 set jit = 'off'
 as $$
 declare
-    v_reach_m float8;
+    c_reach_m constant float8 := 50;
     v_cut_off bigint[] := core.step_free_island(p_edge_id);
     v_island bigint[];
     v_at point;
@@ -21,12 +21,9 @@ begin
         return;
     end if;
     v_at := core.link_point(p_edge_id, p_fraction);
-    -- A difficult edge can be passed with effort, so a stop far along it is no reason to refuse the walk.
-    select case when e.step_barrier = 'difficult' then greatest(50, e.length_m / 2 + 1) else 50 end into v_reach_m
-    from core.road_edges as e where e.edge_id = p_edge_id;
     for v_way in
         with near as materialized (
-            select l.edge_id from core.road_links as l where l.bounds && core.box_around(circle(v_at, v_reach_m))
+            select l.edge_id from core.road_links as l where l.bounds && core.box_around(circle(v_at, c_reach_m))
         )
 
         select e.edge_id, e.length_m, st_linelocatepoint(m.line, v_at::geometry) as fraction
@@ -36,7 +33,7 @@ begin
         inner join core.cities as c on c.city_id = own.city_id
         cross join lateral st_setsrid(core.line_in_metres(e.geom, c.utm_srid), 0) as m (line)
         where e.city_id + 0 = own.city_id and e.component = own.component and e.level in (0, own.level)
-            and (e.estate is null or e.estate = own.estate) and st_distance(m.line, v_at::geometry) <= v_reach_m
+            and (e.estate is null or e.estate = own.estate) and st_distance(m.line, v_at::geometry) <= c_reach_m
         order by st_distance(m.line, v_at::geometry), e.edge_id
     loop
         continue when v_way.edge_id = any(v_cut_off) or core.is_closed_edge(v_way.edge_id, p_when);

@@ -59,7 +59,7 @@ values
 ('narrow', null, 'The barrier is too narrow for a wheelchair.'),
 ('unfit_for_wheels', null, 'A wheelchair cannot use the way, node or place.'),
 ('fit_for_wheels', null, 'A wheelchair can use the way, node or place. This overrides "narrow" and "unfit_for_wheels".'),
-('difficult_for_wheels', null, 'Step-free walks avoid such a way if another exists. The surface of a street only makes it doubtful.'),
+('difficult_for_wheels', null, 'Such a way costs a step-free walk ten times as much. The surface of a street with sidewalks only makes it doubtful.'),
 ('smooth', null, 'The way counts as known to be step-free. A crossing also needs low kerbs.'),
 ('doubtful_for_wheels', null, 'A way with this tag, or with such a barrier or door, is not known to be step-free.'),
 ('no_entrance', 'entrance', 'A walk to a place never ends at this kind of door.'),

@@ -12,7 +12,7 @@ values
 ('highest_kerb_m', 0.03, 'A higher kerb stops a wheelchair.'),
 ('narrowest_passage_m', 0.7, 'A narrower way, door or gap stops a wheelchair.'),
 ('ample_passage_m', 0.9, 'A narrower way, door or gap is not known to be step-free.'),
-('steepest_slope_percent', 12, 'Step-free walks avoid a steeper way if another exists.'),
+('steepest_slope_percent', 12, 'A steeper way costs a step-free walk ten times as much.'),
 ('gentle_slope_percent', 6, 'A steeper way is not known to be step-free.'),
 ('longest_underpass_m', 150, 'A longer car tunnel needs a mapped sidewalk. Most shorter ones have an unmapped one.'),
 ('longest_busy_underpass_m', 50, 'A longer tunnel of a busy road needs a mapped sidewalk.'),
