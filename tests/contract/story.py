@@ -128,6 +128,7 @@ class Story:
         robin.call("search_places", query="12 candle ln", lon=LON, lat=LAT)
         robin.call("place_at", lon=LON, lat=LAT)
         robin.call("help_nearby", lon=LON, lat=LAT, at=FRIDAY_NIGHT)
+        robin.call("help_nearby", lon=LON, lat=LAT, at=FRIDAY_NIGHT, step_free=True)
         robin.call("safe_routes", **TRIP, depart_at=FRIDAY_NIGHT, max_detour=0.2)
         robin.call("safe_routes", **TRIP, depart_at=FRIDAY_NIGHT, guidance=True)
         house = {"lon": TRIP["from_lon"], "lat": TRIP["from_lat"], "radius_m": 60}
