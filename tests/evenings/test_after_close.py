@@ -123,7 +123,7 @@ def test_a_texted_code_is_news_and_so_is_her_good_news_after_it(server):
     family = Family(server, code=True)
     family.sos()
     close(family)
-    for text in DURESS_CODE, "I'm fine":
+    for text in "7777", "I'm fine":
         family.text(family.ana, text)
         assert "Ana has sent a message" in read_by("Bea", family.wait(3))
 
