@@ -69,10 +69,10 @@ def test_a_reply_closes_an_alarm_only_beyond_doubt(evening, story, answer):
 
 
 def test_her_code_protects_her_alarm_and_is_not_passed_on(evening):
-    story = f"{LATE}; 11:00 Ana texts, text=4821; 15:00 Mum texts, text=SAFE"
+    story = f"{LATE}; 11:00 Ana texts, text=4821!; 15:00 Mum texts, text=SAFE"
     texts = evening(story, ana=", code", bea=", email")
     assert "close it here" in texts["Mum"]
-    assert "Message: **** (as of 20:11)" in texts["Bea"]
+    assert "Message: ****! (as of 20:11)" in texts["Bea"]
 
 
 def test_positions_at_her_door_do_not_overrule_her_words(evening):
