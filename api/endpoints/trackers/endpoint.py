@@ -107,10 +107,10 @@ class Track:
         report = formats.read(query, authorization, body)
         if report.key is None:
             raise self._invalid_key()
-        if len(report.points) > _MOST_POINTS:
-            raise self._catalogue.contents.error("SR017")
         if report.is_sos:
             return await self._sos(_digest(report.key), report, call)
+        if len(report.points) > _MOST_POINTS:
+            raise self._catalogue.contents.error("SR017")
         answer = await self._positions(_digest(report.key), report, call, client)
         return response(200, [JSON, PRIVATE, NOSNIFF], answer)
 

@@ -28,6 +28,21 @@ _MOST_FIELDS = 200
 _FIRST_MILLISECOND = 2**31 - 1
 # Numbers this large are treated as invalid. Even a timestamp in milliseconds is smaller.
 _LARGEST = 1e15
+# OsmAnd sends metres as `hdop`, and other apps a true HDOP, which is usually below this value. A
+# larger true HDOP means an error of at least as many metres, so it too can be read as metres.
+_LEAST_HDOP_M = 5
+_ADDRESS_FIELDS = {"id", "deviceid", "configure"}
+# A message is a heartbeat if it has only these fields. Any other field may hold a position in a
+# form that we do not know.
+_HEARTBEAT_FIELDS = _ADDRESS_FIELDS | {
+    *("timestamp", "alarm", "event", "valid", "batt", "battery", "charge", "notificationToken"),
+    *("accuracy", "hdop", "speed", "speed_mps", "bearing", "heading", "altitude", "mock"),
+    *("activity", "is_moving", "odometer", "extras", "uuid", "_", "_type", "tst", "tid", "topic"),
+}
+_OWNTRACKS_EVENTS = (
+    *("lwt", "status", "transition", "waypoint", "waypoints", "beacon", "steps", "card", "cmd"),
+    *("configuration", "dump", "request"),
+)
 
 
 @dataclass(slots=True)
@@ -60,16 +75,8 @@ class Report:
         accuracy_m: float | None,
         battery_pct: float | None,
     ) -> None:
-        """Add a position. A message without coordinates is only a heartbeat, so nothing is added.
-        If the coordinates or the time are invalid, set `is_unreadable` instead.
-        """
-        if lon is None and lat is None:
-            return
+        """Add a position, or set `is_unreadable` if its coordinates or its time are invalid."""
         lon, lat = _number(lon), _number(lat)
-        if recorded_at is None and self.is_sos:
-            # The message has no valid time. Use the current time, so that the position of an SOS is
-            # not discarded.
-            recorded_at = datetime.now(UTC)
         if recorded_at is None or lon is None or lat is None:
             self.is_unreadable = True
             return
@@ -84,6 +91,15 @@ class Report:
                 "battery_pct": None if battery_pct is None else round(battery_pct),
             }
         )
+
+    def add_sos(self, at: datetime | None) -> datetime:
+        """Note an SOS, and return the time of its position, which is now if `at` is None.
+
+        Of several in one message the newest counts, because an older one may have been cancelled.
+        """
+        self.is_sos = True
+        self.sos_at = max(filter(None, (self.sos_at, at)), default=None)
+        return at or datetime.now(UTC)
 
 
 def read(query: bytes, authorization: bytes | None, body: bytes) -> Report:
@@ -152,24 +168,33 @@ def _credential(authorization: bytes | None) -> str | None:
 
 def _read_osmand(report: Report, fields: Mapping[str, str]) -> None:
     """Read a query (Traccar Client 7, OsmAnd) or a form (Traccar Client 10, GPSLogger)."""
-    if not fields.keys() - {"id", "deviceid", "configure"}:
+    if fields.keys() <= _ADDRESS_FIELDS:
         return
     report.format = "osmand"
-    at = _time(fields.get("timestamp"))
+    timestamp = fields.get("timestamp")
+    at = _time(timestamp)
     if _is_sos(fields.get("alarm")):
-        report.is_sos, report.sos_at = True, at
-    if fields.get("valid", "true").lower() not in ("true", "1"):
+        at = report.add_sos(at)
+    valid = fields.get("valid", "true").lower()
+    if valid not in ("true", "1") or _is_heartbeat(fields):
+        report.is_unreadable |= valid not in ("true", "1", "false", "0")
         return
     lat, lon = fields.get("lat"), fields.get("lon")
     if lat is None and lon is None and "location" in fields:
         lat, _, lon = fields["location"].partition(",")
+    accuracy_m = _number(fields.get("accuracy", fields.get("acc")))
+    hdop = _number(fields.get("hdop"))
     speed_mps = _measure(fields.get("speed_mps"))
+    if speed_mps is None:
+        # The OsmAnd app, known by its `hdop` and milliseconds, sends m/s instead of knots.
+        is_mps = hdop is not None and (_number(timestamp) or 0) >= _FIRST_MILLISECOND
+        speed_mps = _measure(fields.get("speed"), 1 if is_mps else _KNOT_MPS)
     report.add(
-        at if "timestamp" in fields else datetime.now(UTC),
+        at if timestamp else datetime.now(UTC),
         lon,
         lat,
-        speed_mps=_measure(fields.get("speed"), _KNOT_MPS) if speed_mps is None else speed_mps,
-        accuracy_m=_number(fields.get("accuracy")),
+        speed_mps=speed_mps,
+        accuracy_m=accuracy_m or (hdop if hdop and hdop >= _LEAST_HDOP_M else None),
         battery_pct=_measure(fields.get("batt")),
     )
 
@@ -185,18 +210,21 @@ def _read_json(report: Report, body: bytes) -> object:
     elif "locations" in message:
         _read_overland(report, message)
     elif "location" in message:
-        _read_traccar(report, _object(message["location"]))
+        report.format, batch = "traccar_json", message["location"]
+        for location in batch if isinstance(batch, list) else [batch]:
+            _read_traccar(report, _object(location))
     else:
         report.is_unreadable = True
     return message.get("device_id")
 
 
 def _read_traccar(report: Report, location: Mapping[str, Any]) -> None:
-    """Read the JSON of Traccar Client 9, in which a negative value means unknown."""
-    report.format = "traccar_json"
+    """Read one location of Traccar Client 9, in which a negative value means unknown."""
     at = _time(location.get("timestamp"))
     if _is_sos(location.get("alarm")) or _is_sos(_object(location.get("extras")).get("alarm")):
-        report.is_sos, report.sos_at = True, at
+        at = report.add_sos(at)
+    if _is_heartbeat(location):
+        return
     coords = _object(location.get("coords"))
     report.add(
         at,
@@ -211,7 +239,7 @@ def _read_traccar(report: Report, location: Mapping[str, Any]) -> None:
 def _read_owntracks(report: Report, message: Mapping[str, Any]) -> None:
     report.format = "owntracks"
     # Skip pings (t=p): they repeat an old position with the current time.
-    if message["_type"] == "location" and message.get("t") != "p":
+    if message["_type"] == "location" and message.get("t") != "p" and not _is_heartbeat(message):
         report.add(
             _time(message.get("tst")),
             message.get("lon"),
@@ -220,7 +248,7 @@ def _read_owntracks(report: Report, message: Mapping[str, Any]) -> None:
             accuracy_m=_number(message.get("acc")),
             battery_pct=_measure(message.get("batt")),
         )
-    elif message["_type"] == "encrypted":
+    elif message["_type"] not in ("location", *_OWNTRACKS_EVENTS):
         report.is_unreadable = True
 
 
@@ -231,15 +259,15 @@ def _read_overland(report: Report, message: Mapping[str, Any]) -> None:
         report.is_unreadable, features = True, []
     # Also read the `current` member. While the app uploads a backlog, its newest position is in
     # `current` but not in `locations`.
-    for feature in map(_object, [*features, message.get("current")]):
+    current = message.get("current")
+    for feature in map(_object, [*features, current] if current else features):
         geometry, properties = _object(feature.get("geometry")), _object(feature.get("properties"))
         # Skip Overland's "visit" and "trip" events. Their coordinates are of an earlier place but
         # their timestamp is that of the event, so they would give a false position.
-        is_event = properties.get("action") == "visit" or properties.get("type") == "trip"
-        if geometry.get("type") != "Point" or is_event:
+        if properties.get("action") == "visit" or properties.get("type") == "trip":
             continue
-        match geometry.get("coordinates"):
-            case [lon, lat, *_]:
+        match geometry:
+            case {"type": "Point", "coordinates": [lon, lat, *_]}:
                 report.add(
                     _time(properties.get("timestamp")),
                     lon,
@@ -248,6 +276,13 @@ def _read_overland(report: Report, message: Mapping[str, Any]) -> None:
                     accuracy_m=_number(properties.get("horizontal_accuracy")),
                     battery_pct=_measure(properties.get("battery_level"), 100),
                 )
+            case _:  # Only the app's other events, such as a pause, may lack a position.
+                report.is_unreadable |= "action" not in properties
+
+
+def _is_heartbeat(message: Mapping[str, Any]) -> bool:
+    others = message.keys() - _HEARTBEAT_FIELDS
+    return bool(message) and all(message[name] in (None, {}) for name in others)
 
 
 def _is_sos(alarm: object) -> bool:

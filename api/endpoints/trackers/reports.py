@@ -92,8 +92,9 @@ class Reports:
 
         Raises RequestError or asyncpg.PostgresError.
         """
-        point = orjson.dumps(report.points[0]).decode() if report.points else None
         sent_at = report.sos_at or datetime.now(UTC)
+        nearest = min(report.points, key=lambda at: abs(at["recorded_at"] - sent_at), default=None)
+        point = orjson.dumps(nearest).decode() if nearest else None
         # Only Traccar Client 9 queues an SOS while offline, so only its timestamp says when the SOS
         # button was pressed. The other apps send an SOS at once, with the timestamp of their last
         # known position.

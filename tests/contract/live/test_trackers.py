@@ -239,6 +239,7 @@ def test_a_tracker_key_is_not_a_bearer_token_and_is_not_stored_for_replay(town, 
         (b'{"_type":"location","tst":%(now)d}', "no_position"),
         (b"timestamp=%(now)d&batt=50", "no_position"),
         (b'{"location":{"event":"heartbeat"}}', "no_position"),
+        (b"timestamp=%(now)d&latitude=38.9&longitude=-77.03", "unreadable"),
         (b'{"_type":"encrypted","data":"AAAA"}', "unreadable"),
         (b'{"_type":"location","lat":38.9', "unreadable"),
         (b"\xff\x00", "unreadable"),
@@ -265,6 +266,17 @@ def test_positions_queued_before_the_walk_began_are_not_added_to_it(walker, clie
     assert walker.stored() == walk[-1:]
     APPS["overland"].send(client, walker.key, *yesterday[30:], *walk)
     assert walker.stored() == walk
+
+
+def test_a_list_of_positions_is_stored_and_its_sos_has_its_own_position(walker, client):
+    journey_id, walk = walker.start(), fixes(6, minutes_ago=3)
+    batch = [apps.traccar_json(walker.key, fix)["json"]["location"] for fix in walk]
+    client.post("/track", json={"device_id": walker.key, "location": batch[:3]})
+    assert (walker.stored(), walker.last_result()) == (walk[:3], "walk")
+    batch[5]["extras"] = {"alarm": "sos"}
+    client.post("/track", json={"device_id": walker.key, "location": batch[3:]})
+    assert walker.alerts() == [(journey_id, walk[5].lon)]
+    eventually(lambda: walker.stored() == walk)
 
 
 def test_malformed_messages_are_rejected(walker, client):

@@ -3,7 +3,7 @@ and quirks each app has.
 """
 
 import json
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import httpx
 import pytest
@@ -106,6 +106,101 @@ def test_messages_that_repeat_an_old_location_with_a_new_time_yield_no_position(
     visit = apps.overland(KEY, FIX)
     visit["json"]["locations"][0]["properties"]["action"] = "visit"
     assert not report_of(visit).points
+
+
+def of_json(message):
+    return read(f"id={KEY}".encode(), None, json.dumps(message).encode())
+
+
+def location(seconds=0, **extras):
+    fix = apps.Fix(FIX.at + timedelta(seconds=seconds), FIX.lon, FIX.lat)
+    return apps.traccar_json(KEY, fix, **extras)["json"]["location"]
+
+
+def test_every_position_of_a_list_is_read():
+    report = of_json({"location": [location(0), "noise", location(30)]})
+    assert [(point["recorded_at"] - FIX.at).seconds for point in report.points] == [0, 30]
+    assert (report.is_unreadable, report.is_sos) == (True, False)
+
+
+def test_the_newest_sos_of_a_list_counts():
+    presses = [location(seconds, alarm="sos") for seconds in (10, 30, 20)]
+    report = of_json({"location": [*presses, location(40), location() | {"timestamp": "never"}]})
+    assert (report.is_sos, report.sos_at) == (True, FIX.at + timedelta(seconds=30))
+    assert len(report.points) == 4
+
+
+@pytest.mark.parametrize(
+    ("fields", "accuracy_m"),
+    [
+        ("hdop=600", 600),
+        ("hdop=8.0", 8),
+        ("accuracy=0&hdop=600", 600),
+        ("acc=600&hdop=1.2", 600),
+        ("accuracy=8&hdop=25", 8),
+        ("hdop=0.9", None),
+        ("hdop=-1", None),
+    ],
+)
+def test_hdop_counts_as_metres_unless_it_looks_like_a_true_hdop(fields, accuracy_m):
+    assert of_query(f"lat=1&lon=2&{fields}").points[0]["accuracy_m"] == accuracy_m
+
+
+def test_only_the_osmand_app_sends_its_speed_in_metres_per_second():
+    for timestamp, speed_mps in (("1798247252000", 2), ("1798247252", 1.03)):
+        [point] = of_query(f"lat=1&lon=2&timestamp={timestamp}&hdop=8&speed=2").points
+        assert point["speed_mps"] == speed_mps
+
+
+WHEN = {"timestamp": "2026-12-26T01:07:32Z"}
+HEARTBEATS = [
+    b"",
+    b"timestamp=1798247252&batt=71&charge=false",
+    b"lat=&lon=&accuracy=0",
+    b"notificationToken=abc",
+    b"lat=1&lon=2&valid=0",
+    {"location": []},
+    {"location": {**WHEN, "event": "heartbeat", "battery": {"level": 0.7}}},
+    {"location": {**WHEN, "coords": {}, "extras": {}}},
+    {"_type": "lwt", "tst": 1798247252},
+    {"_type": "status"},
+    {"locations": []},
+    {"locations": [{"type": "Feature", "properties": {**WHEN, "action": "will_terminate"}}]},
+]
+UNREADABLE = [
+    b"latitude=1&longitude=2&timestamp=1798247252",
+    b"LAT=1&LON=2",
+    b"lat[]=1&lon[]=2",
+    b"lat=1&lon=2&valid=perhaps",
+    b"gprmc=$GPRMC,010732,A,3856.01,N,07701.95,W",
+    b'<trkpt lat="1" lon="2"/>',
+    *({"location": value} for value in (None, "1,2", 5, {}, [1, 2], [[location()]])),
+    {"location": {**WHEN, "latitude": 1, "longitude": 2}},
+    {"location": {**WHEN, "coords": {"lat": 1, "lng": 2}}},
+    {"location": {**WHEN, "coords": [2, 1]}},
+    [location()],
+    {"_type": "location", "tst": 1798247252, "latitude": 1, "longitude": 2},
+    {"_type": "locations", "locations": [{"lat": 1, "lon": 2}]},
+    {"_type": None, "lat": 1, "lon": 2},
+    {"locations": [location()]},
+    {"locations": ["1,2"]},
+    {"locations": [], "current": {"lat": 1, "lon": 2}},
+    *(
+        {"locations": [{"geometry": {"type": kind, "coordinates": value}, "properties": WHEN}]}
+        for kind, value in (
+            ("LineString", [[2, 1], [2, 1.1]]),
+            ("Point", "2,1"),
+            ("Point", [2]),
+            ("Point", [None, None]),
+        )
+    ),
+]
+
+
+@pytest.mark.parametrize("body", HEARTBEATS + UNREADABLE, ids=str)
+def test_a_message_without_a_position_is_a_heartbeat_or_unreadable(body):
+    report = read(b"", None, body) if isinstance(body, bytes) else of_json(body)
+    assert (report.points, report.is_unreadable) == ([], body in UNREADABLE)
 
 
 NAMES = [
