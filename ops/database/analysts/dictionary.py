@@ -34,7 +34,7 @@ _VALUES = """
 ## Values
 
 As they are installed. k, the smallest group that is shown, is {k}
-(`core.analytics_settings.smallest_group`). Crimes have these classes and categories:
+(`analytics.smallest_group()`). Crimes have these classes and categories:
 
 |`offence_class`|`category`|
 |---|---|

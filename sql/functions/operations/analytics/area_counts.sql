@@ -29,7 +29,7 @@ begin
         group by p.category
     )
 
-    select k.category, core.known_count(n.crimes, p_is_covered) as crimes
+    select k.category, analytics.known_count(n.crimes, p_is_covered) as crimes
     from core.crime_categories as k left join counts as n on k.category = n.category
     where k.category not like '%reported by people';
 end

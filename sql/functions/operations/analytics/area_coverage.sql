@@ -4,8 +4,7 @@ create or replace function core.area_coverage(
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
-set plan_cache_mode = 'force_generic_plan' -- The views call this function for every month.
-set jit = off
+set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     v_zone text;
@@ -14,7 +13,7 @@ declare
 begin
     select c.time_zone into v_zone
     from core.city_of_place(p_area) as p inner join core.cities as c on p.city_id = c.city_id;
-    -- A day is covered if its noon is, because a source may use another time zone than its city.
+    -- A day is covered if its noon is.
     select
         min((lower(v.covered_period) + interval '12 hours') at time zone v_zone)::date as first_day,
         max((upper(v.covered_period) + interval '12 hours') at time zone v_zone)::date as next_day
@@ -24,38 +23,14 @@ begin
     p_since := coalesce(nullif(p_since, '-infinity'), v_first);
     p_until := coalesce(nullif(p_until, 'infinity'), v_next);
     days := case when p_since < p_until then p_until - p_since else 0 end;
-    if days = 0 or v_first is null or p_until <= v_first or p_since >= v_next then
-        select 0 as share, 0 as covered, '{}'::text[] as names into covered_share, covered_days, sources;
-        return;
-    end if;
-    v_first := greatest(v_first, p_since);
 
-    with reporting as materialized (select s.*, row_number() over () as nth from core.area_sources(p_area) as s),
-
-    daily as (
-        select array_agg(s.nth order by s.nth) as nths
-        from generate_series(0, least(v_next, p_until) - v_first - 1) as d (day)
-        inner join reporting as s on s.period @> ((v_first + d.day + time '12:00') at time zone v_zone)
-        where st_area(s.part) > 0
-        group by d.day
-    ),
-
-    -- Most days have the same sources, so their overlay is computed once.
-    overlaid as (
-        select
-            d.nths,
-            count(*) as length,
-            (select st_area(st_union(s.part)) from reporting as s where s.nth = any(d.nths)) / st_area(p_area) as share
-        from daily as d
-        group by d.nths
-    )
+    with daily as (select d.* from core.daily_coverage(p_area, p_since, p_until) as d)
 
     select
-        coalesce(round(sum(o.share * o.length)::numeric / sum(o.length), 2), 0)::real as share,
-        coalesce(sum(o.length), 0)::integer as covered,
-        array(select distinct s.source from reporting as s inner join overlaid as u on s.nth = any(u.nths)) as names
+        coalesce(round(avg(d.share)::numeric, 2), 0) as share, count(*) as covered,
+        array(select distinct unnest(s.sources) from daily as s) as names
     into covered_share, covered_days, sources
-    from overlaid as o;
+    from daily as d;
 end
 $$;
 

@@ -6,7 +6,7 @@ as $$
 -- Partitions are bounded in UTC, but a city's month begins up to 14 hours earlier or later, so include the adjacent
 -- months.
 select (p.lower_bound at time zone 'UTC' + n * interval '1 month')::date
-from core.periods('core.crime_data') as p
+from core.published_periods as p
 cross join generate_series(-1, 1) as n
 union
 select m.first_day::date
@@ -14,5 +14,5 @@ from core.crime_spans as s cross join generate_series(s.first_month::timestamp, 
 $$;
 
 comment on function analytics.crime_months() is
-'Returns the first day of every month that may have crime data. It reads only the partition catalogue and the sources'' periods, not the crimes.';
+'Returns the first day of every month that may have crime data. It reads only the list of published partitions and the sources'' periods, not the crimes.';
 grant execute on function analytics.crime_months() to analyst;

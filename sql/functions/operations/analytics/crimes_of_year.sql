@@ -7,9 +7,14 @@ as $$
 select core.warn_of_gaps(c.walkable_bounds, coalesce(c.name, 'any city'), y.first_day, make_date(p_year + 1, 1, 1))
 from make_date(p_year, 1, 1) as y (first_day) left join core.cities as c on true;
 
-select g.city, g.cell, g.category, g.public_crimes, g.geom
-from core.crime_groups(make_date(p_year, 1, 1), 'year', 6) as g
-where g.public_crimes > 0
+with groups (city, cell, category, crimes) as (
+    select p.city, st_geohash(p.geom, 6), p.category, count(*) from core.analysts_crimes as p
+    where p.month between make_date(p_year, 1, 1) and make_date(p_year, 12, 1)
+    group by 1, 2, 3
+    union all
+    select null, g.cell, g.category, g.public_crimes from core.crime_groups(null, make_date(p_year, 1, 1), 'year', 6) as g
+)
+select g.*, core.geohash_box(g.cell) from groups as g where g.crimes > 0 order by g.cell, g.category, g.city
 $$;
 
 comment on function analytics.crimes_of_year(integer) is

@@ -1,5 +1,5 @@
-create or replace function core.known_count(p_crimes bigint, p_is_covered boolean) returns bigint
-language plpgsql stable parallel unsafe security invoker
+create or replace function analytics.known_count(p_crimes bigint, p_is_covered boolean) returns bigint
+language plpgsql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
@@ -12,6 +12,7 @@ begin
 end
 $$;
 
-comment on function core.known_count(bigint, boolean) is
+comment on function analytics.known_count(bigint, boolean) is
 'Returns a count of crimes for analysts, which is zero only if its place and time are covered. Crimes outside the '
 'coverage, such as those reported years later, are counted with a warning, so that the totals of all views agree.';
+grant execute on function analytics.known_count(bigint, boolean) to analyst;

@@ -1,5 +1,5 @@
 create or replace function core.warn_once(p_kind text, p_message text) returns void
-language plpgsql stable parallel unsafe security invoker
+language plpgsql stable strict parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare

@@ -21,6 +21,8 @@ comment on column core.published_crimes.period_start is 'The start of the partit
 comment on column core.published_crimes.nth is 'Numbers the crimes of one city and local time, in the order of their shown values.';
 comment on column core.published_crimes.city is 'The name of the city. It is repeated here so that the planner knows how many crimes each name has.';
 create index if not exists published_crimes_geom on core.published_crimes using gist (geom);
+create index if not exists published_crimes_metres on core.published_crimes using gist ((geom::geography));
+create index if not exists published_crimes_city on core.published_crimes (city, month);
 create index if not exists published_crimes_time on core.published_crimes (occurred_at);
 -- With the coordinates, analytics.area_counts finds a month of a ward without reading the ward's other months.
 create index if not exists published_crimes_month on core.published_crimes (month, st_y(geom), st_x(geom));

@@ -12,14 +12,14 @@ select
 from core.analysts_crimes as c
 left join core.crime_categories as k on c.category = k.category
 where (select analytics.warn_of_limits());
-comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. The other views give the same totals, except that crimes_by_cell_month and crimes_by_class_month add the hidden crimes that anonymity allows. A place or time without data has no rows, so every query brings a warning that says what is covered. Filters and joins on geom, occurred_at, local_time and month use indexes.';
+comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. The other views give the same totals, except that crimes_by_cell_month and crimes_by_class_month add the hidden crimes that anonymity allows. A place or time without data has no rows, so every query brings a warning that says what is covered. Filters and joins on city, geom, geom::geography, occurred_at, local_time and month use indexes.';
 comment on column analytics.crimes.id is 'A unique key made of city, local time and a number. It may change when crimes are imported.';
 comment on column analytics.crimes.city is 'The city of the place: the smallest whose map (a rectangle) includes it, or else the smallest within 5 km.';
 comment on column analytics.crimes.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes.occurred_at is 'When the crime happened, or the start of its day or month.';
 comment on column analytics.crimes.local_time is 'The same moment on the city''s clocks.';
 comment on column analytics.crimes.time_precision is 'One of exact, day and month. Count by hour only the exact ones.';
-comment on column analytics.crimes.category is 'One of core.crime_categories, the same for all publishers.';
+comment on column analytics.crimes.category is 'The kind of crime, named alike for all publishers.';
 comment on column analytics.crimes.offence_class is 'One of violence, robbery, property, vehicle, disorder and other.';
 comment on column analytics.crimes.geom is 'The position, EPSG:4326. For some categories it is on a grid of 100 m or 1 km.';
 
@@ -96,7 +96,7 @@ comment on column analytics.crimes_by_area_month.city is 'The city of the layer.
 comment on column analytics.crimes_by_area_month.layer is 'The set to which the area belongs. Do not add up different layers.';
 comment on column analytics.crimes_by_area_month.area is 'The name of the area.';
 comment on column analytics.crimes_by_area_month.month is 'First day of the month, in the city''s time zone.';
-comment on column analytics.crimes_by_area_month.category is 'One of core.crime_categories, the same for all publishers.';
+comment on column analytics.crimes_by_area_month.category is 'The kind of crime, named alike for all publishers.';
 comment on column analytics.crimes_by_area_month.crimes is 'The number of crimes; null if there are no data.';
 comment on column analytics.crimes_by_area_month.covered_share is 'The share of the area that a source covers in this month, from 0 to 1. Below 0.1, crimes is null instead of zero.';
 comment on column analytics.crimes_by_area_month.covered_days is 'The days of the month that a source covers. The newest month is often incomplete.';

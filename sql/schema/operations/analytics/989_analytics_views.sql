@@ -72,19 +72,44 @@ comment on column analytics.alert_response_times.geom is 'Rectangle around the s
 
 create or replace view analytics.crimes_by_class_month as
 select
-    format('%s %s %s', m.month, g.city, g.offence_class) as id,
-    m.month,
+    format('%s %s %s', g.month, g.city, g.offence_class) as id,
+    g.month,
     g.city,
     g.offence_class,
-    g.crimes,
-    case when g.crimes is null then 'no police force has published this month here' end as why_empty,
-    g.covered_share,
-    g.covered_days
-from core.queried_months as m
-cross join lateral analytics.crime_classes_of_month(m.month) as g
-inner join core.crime_spans as s on g.city = s.city
-where m.month between s.first_month and s.last_month or analytics.check_month(g.crimes is not null);
-comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class. It has a row for every month from the first of a city''s data to the last, and for crimes outside those months. A query for other months brings a warning. A city''s total is that of the view crimes, unless crimes are hidden (core.crime_precision). This view adds the groups that analytics.crimes_by_cell_month shows, and the other hidden crimes rounded down to a multiple of k (analytics.smallest_group()). The rest is withheld for anonymity. A filter on month reads only the partitions of those months.';
+    analytics.known_count(sum(g.crimes)::bigint, max(g.covered_share) > 0) as crimes,
+    case
+        when sum(g.crimes) = 0 and max(g.covered_share) = 0 then 'no police force has published this month here'
+    end as why_empty,
+    max(g.covered_share) as covered_share,
+    max(g.covered_days) as covered_days
+from (
+    select
+        n.city,
+        n.month,
+        n.offence_class,
+        n.crimes,
+        0::real as covered_share,
+        0 as covered_days,
+        false as is_in_span
+    from core.monthly_crimes as n
+    where n.city is not null
+    union all
+    select
+        c.name as city,
+        m.month,
+        k.offence_class,
+        0 as crimes,
+        m.covered_share,
+        m.covered_days,
+        m.is_in_span
+    from core.cities as c
+    cross join lateral analytics.city_months(c.name) as m
+    cross join unnest(array(select distinct o.offence_class from core.crime_categories as o)) as k (offence_class)
+    where analytics.check_month(m.may_have_crimes)
+) as g
+group by g.month, g.city, g.offence_class
+having bool_or(g.is_in_span) or analytics.check_month(sum(g.crimes) > 0 or max(g.covered_share) > 0);
+comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class. It has a row for every month from the first of a city''s data to the last, and for crimes outside those months. A query for other months brings a warning. A city''s total is that of the view crimes, unless crimes are hidden. This view adds the groups that analytics.crimes_by_cell_month shows, and the other hidden crimes rounded down to a multiple of k (analytics.smallest_group()). The rest is withheld for anonymity. A filter on city or month reads only those crimes.';
 comment on column analytics.crimes_by_class_month.id is 'A unique key made of month, city and class.';
 comment on column analytics.crimes_by_class_month.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes_by_class_month.city is 'The city of the crimes, as in the view crimes.';
