@@ -108,7 +108,7 @@ class Tokens:
         if is_expired:
             known["is_expired"] = True
         sub = claims.get("sub")
-        user_id = sub if isinstance(sub, str) else None
+        user_id = sub.lower() if isinstance(sub, str) else None
         return Caller(
             known["role"],
             orjson.dumps(known).decode(),

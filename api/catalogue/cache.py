@@ -72,6 +72,11 @@ select
         order by a.position
     ) as parameters,
     array(
+        select a.name
+        from unnest(p.proargnames[p.pronargs - p.pronargdefaults + 1:p.pronargs]) as a (name)
+        where core.null_means_default(n.nspname, p.proname, a.name)
+    ) as defaulted,
+    array(
         select r.rolname::text
         from pg_roles as r
         where pg_has_role(current_user, r.oid, 'member')

@@ -195,6 +195,8 @@ class Endpoint:
     """Whether only a key makes a repeat harmless, according to `core.endpoints`."""
     code_arguments: frozenset[str] = frozenset()
     """The arguments that carry a secret code, according to `core.endpoints`."""
+    defaulted: frozenset[str] = frozenset()
+    """The arguments for which null means the default. See `core.null_means_default`."""
     expired_token_grace_s: float = 0
     """For how many seconds after its expiry a token is still accepted."""
     session_rule: str = "check"
@@ -228,6 +230,7 @@ class Endpoint:
             list_columns=frozenset(name for function in found for name in function.list_columns),
             is_paged_list=any(function.is_paged_list for function in found),
             code_arguments=frozenset(row.get("code_arguments") or ()),
+            defaulted=frozenset(row.get("defaulted") or ()),
             expired_token_grace_s=row.get("expired_token_grace_s") or 0,
             session_rule=row.get("session_rule") or "check",
         )

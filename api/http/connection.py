@@ -43,7 +43,9 @@ _UNREPEATABLE_HEADERS = frozenset(
 
 
 class _RejectedError(Exception):
-    """Raised in a parser callback to reject the request. Its argument is the error code."""
+    """Raised in a parser callback to reject the request. Its arguments are the error code and,
+    if the code's own hint would mislead, another hint.
+    """
 
 
 class _LingeringTransport:
@@ -91,8 +93,11 @@ class Connection(HttpToolsProtocol):
             self._state = "deaf"
         except httptools.HttpParserError as error:
             reason = error.__context__
-            code = str(reason) if isinstance(reason, _RejectedError) else "SR036"
-            self._refuse(self.traffic.refusal(code))
+            code, *hints = reason.args if isinstance(reason, _RejectedError) else ("SR036",)
+            refusal = self.traffic.refusal(code)
+            if hints:
+                refusal.body["hint"] = hints[0]
+            self._refuse(refusal)
         else:
             if self._in_head and self._more > URL_LIMIT + HEAD_LIMIT:
                 self._refuse(self.traffic.refusal("SR034"))
@@ -295,10 +300,12 @@ class Connection(HttpToolsProtocol):
             or version not in ("1.0", "1.1")
             or (version == "1.1" and b"host" not in names)
             or (encoding is not None and (not is_chunked or version == "1.0"))
-            or (self.parser.should_upgrade() and (encoding or b"content-length" in names))
             or len(self.pipeline) >= _MAX_PIPELINED
         ):
             raise _RejectedError("SR036")
+        if self.parser.should_upgrade() and (encoding or b"content-length" in names):
+            hint = "A request with a body cannot ask for an upgrade to HTTP/2. Use HTTP/1.1."
+            raise _RejectedError("SR036", hint)
 
     def _refuse(self, error: RequestError) -> None:
         """Reject the current request with this error, and then close the connection.

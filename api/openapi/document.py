@@ -223,8 +223,8 @@ def _argument(function: Described, parameter: Parameter) -> Schema:
     schema = _schema(function, parameter)
     default = default_of(parameter.default, parameter.type)
     if default is not None:
-        return {**schema, "default": default}
-    return nullable(schema) if not parameter.is_required else schema
+        schema = {**schema, "default": default}
+    return schema if parameter.is_required else nullable(schema)
 
 
 def _query_parameter(function: Described, parameter: Parameter) -> dict[str, Any]:

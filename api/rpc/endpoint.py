@@ -314,7 +314,7 @@ def _settings(
         settings["request.cookies"] = _cookies(cookies)
     if shape.preferences.timezone is not None:
         settings["TimeZone"] = shape.preferences.timezone
-    if function.is_paged_list and not shape.is_whole and "limit" not in asked.named:
+    if function.is_paged_list and not shape.is_whole and asked.named.get("limit") is None:
         # Turn off the function's default page size (core.page_size), so that the request's filters
         # and ordering apply to all rows rather than to the first page.
         settings["request.whole_list"] = "on"

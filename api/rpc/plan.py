@@ -78,15 +78,17 @@ class Plan(NamedTuple):
 
 def plan(endpoint: Endpoint, asked: Asked) -> Plan | None:
     """Return the plan for a request, or None if no function takes these arguments."""
+    # An argument that the SQL call omits gets its default, although it stays in the JSON.
+    unset = {name for name in endpoint.defaulted if asked.named.get(name) is None}
+    names = frozenset(asked.named) - unset
     if not asked.shape.is_whole:
-        return _plan(endpoint, asked)
-    names = frozenset(asked.named)
+        return _plan(endpoint, asked, names)
     if endpoint.leaves_out:
         names &= endpoint.names
     key = (names, asked.content_type)
     found: Plan | None = endpoint.plans.get(key)
     if found is None:
-        found = _plan(endpoint, asked)
+        found = _plan(endpoint, asked, names)
         # Cache the plan only if the endpoint knows all the argument names. Otherwise callers could
         # grow the cache without bound by inventing names.
         if found is not None and names <= endpoint.names:
@@ -121,8 +123,7 @@ def texts(function: Function, named: Mapping[str, Any], contents: Contents) -> s
     return orjson.dumps(given).decode()
 
 
-def _plan(endpoint: Endpoint, asked: Asked) -> Plan | None:
-    names = frozenset(asked.named)
+def _plan(endpoint: Endpoint, asked: Asked, names: frozenset[str]) -> Plan | None:
     if endpoint.leaves_out:
         [function] = endpoint.functions
         names = names & function.types.keys() | function.required | {"left_out"}

@@ -10,7 +10,6 @@ from api.schemas.shapes import (
     LAT,
     LON,
     NUMBER,
-    SPAN,
     TEXT,
     TIME,
     about,
@@ -122,12 +121,5 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     "set_walk_note": {"note": nullable(TEXT)},
     "share_journey": {"precision": one_of("exact", "street", "area")},
     "update_contact": {"channel": _CHANNEL},
-    "watch_journey": {
-        "route": _ROUTE,
-        "silence_after": nullable(SPAN),
-        "still_after": nullable(SPAN),
-        "deviation_m": nullable(NUMBER),
-        "battery_floor": nullable(NUMBER),
-        **_PACE,
-    },
+    "watch_journey": {"route": _ROUTE, "deviation_m": NUMBER, "battery_floor": NUMBER, **_PACE},
 }

@@ -330,7 +330,7 @@ class Connection(WSListener):
                     )
                 finally:
                     self._limit = SLOW_LIMIT + self._buffered()
-                self._subscriptions[name] = subscription
+                self._subscriptions[subscription.topic.name] = subscription
             case {"unsubscribe": str(name)}:
                 self._leave(name)
             case {"ack": int(seq)}:
@@ -343,7 +343,7 @@ class Connection(WSListener):
                 raise ClosedError(codes.BAD_FRAME)
 
     def _leave(self, name: str) -> None:
-        subscription = self._subscriptions.pop(name, None)
+        subscription = self._subscriptions.pop(name.lower(), None)
         if subscription is not None:
             self._live.hub.unsubscribe(subscription)
 

@@ -280,9 +280,7 @@ def topic_id(name: object) -> tuple[str, UUID]:
     if not isinstance(name, str):
         raise ValueError
     kind, _, text = name.partition(":")
-    if kind not in ("user", "journey"):
-        raise ValueError
-    if str(UUID(text)) != text:
+    if kind not in ("user", "journey") or str(UUID(text)) != text.lower():
         raise ValueError
     # asyncpg's subclass is hashed and encoded in C, which matters when all topics are read.
     return kind, pgproto.UUID(text)

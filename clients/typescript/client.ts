@@ -89,7 +89,7 @@ export class SafeRoute {
     const device_id = (await this.#values.peek<string>("device")) ?? newId();
     await this.#values.write("device", device_id);
     const status = await this.#calls.call<Schemas["Watch"]>("continue_walk", { journey_id, device_id }, {}, person);
-    const saved = { subject: journey_id, person, status };
+    const saved = { subject: journey_id.toLowerCase(), person, status };
     await this.#values.write("current-walk", saved);
     const walk = this.#walk(saved);
     await walk.update();

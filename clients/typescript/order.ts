@@ -1,6 +1,7 @@
 /** Decide which queued call goes next, and how many positions go with it. */
 import { ALL_CLEARS } from "./calls.js";
 import { SafeRouteError } from "./errors.js";
+import { isSameId } from "./ids.js";
 import type { QueuedCall } from "./storage.js";
 
 /** The lanes, most urgent first. Each sends one request at a time, so a request that hangs holds up nothing more urgent. */
@@ -21,7 +22,7 @@ export const isAllClear = ({ name }: QueuedCall): boolean => ALL_CLEARS.includes
 export const isPositions = ({ name, given }: QueuedCall): boolean => name in MOST_POINTS && Array.isArray(given.points);
 /** Return whether `end` is the end of the walk whose deadline `call` sets. */
 export const isEndedBy = (call: QueuedCall, end: QueuedCall): boolean =>
-  end.name === "end_journey" && DEADLINES.includes(call.name) && call.given.journey_id === end.given.journey_id;
+  end.name === "end_journey" && DEADLINES.includes(call.name) && isSameId(call.given.journey_id, end.given.journey_id);
 /** Return the key of the calls that are skipped after this one has failed. All positions of a walk share one key. */
 export const groupOf = (call: QueuedCall): unknown => (isPositions(call) ? (call.given.journey_id ?? call.name) : call);
 
@@ -103,7 +104,7 @@ export class Order {
     if (isAllClear(call)) return isAllClear(earlier);
     const ids = Object.keys(call.given).filter((field) => field.endsWith("_id") && call.given[field]);
     if (!ids.length) return call.name === earlier.name;
-    if (!ids.some((field) => call.given[field] === earlier.given[field])) return false;
+    if (!ids.some((field) => isSameId(call.given[field], earlier.given[field]))) return false;
     if (!call.given.journey_id || earlier.name === "start_journey") return true;
     if (isPositions(call)) return false;
     if (isEndedBy(earlier, call)) return !this.#isLimited(earlier) && (this.#errors.get(earlier) ?? 0) < STUCK_AFTER;

@@ -2,7 +2,7 @@
 import type { Auth } from "./auth.js";
 import { ALL_CLEARS, type Calls, EMERGENCY_CALLS, keyFor } from "./calls.js";
 import { SafeRouteError } from "./errors.js";
-import { newId } from "./ids.js";
+import { isSameId, newId } from "./ids.js";
 import { type Batch, groupOf, isAllClear, isEndedBy, isPositions, isSos, LANES, type Lane, Order } from "./order.js";
 import { Queue } from "./queue.js";
 import { locked, type QueuedCall, type Storage } from "./storage.js";
@@ -123,7 +123,7 @@ export class Outbox {
   async withdrawSos(alert_id: string, said_at = this.#parts.time()): Promise<void> {
     const person = await this.#parts.auth.requireOwner();
     await this.queue.load();
-    const presses = this.queue.actions(person).filter((call) => isSos(call) && call.given.alert_id === alert_id);
+    const presses = this.queue.actions(person).filter((call) => isSos(call) && isSameId(call.given.alert_id, alert_id));
     await Promise.all([this.enqueue({ name: "cancel_sos", given: { alert_id, said_at }, person }), this.queue.remove(presses)]);
   }
 

@@ -1,6 +1,6 @@
 /** The queued calls. Each change takes effect in memory at once, and the storage follows as well as it can. */
 import { FIRST_READ_MS, guard, WRITE_MS } from "./guard.js";
-import { nextNumber } from "./ids.js";
+import { isSameId, nextNumber } from "./ids.js";
 import { isPositions, isSos } from "./order.js";
 import type { QueuedCall, Storage } from "./storage.js";
 
@@ -166,7 +166,8 @@ export class Queue {
     }
     const missing = known.filter((call) => !found.has(call) && isSettled(call));
     // Only the server can say that an SOS has arrived. The storage may have lost it, and a repeat does no harm.
-    const isWithdrawn = (sos: QueuedCall) => rows.some((row) => row.name === "cancel_sos" && row.given.alert_id === sos.given.alert_id);
+    const isWithdrawn = (sos: QueuedCall) =>
+      rows.some((row) => row.name === "cancel_sos" && isSameId(row.given.alert_id, sos.given.alert_id));
     const gone = missing.filter((call) => !this.#pressedHere.has(call) || isWithdrawn(call));
     for (const call of gone) this.#forget(call);
     for (const call of missing.filter((each) => this.#calls.has(each))) {

@@ -120,6 +120,11 @@ def test_a_body_is_not_parsed_as_a_request(front: Fronted) -> None:
     assert front.recorder.seen == [("POST", "/first", HIDDEN)]
 
 
+def test_the_refusal_of_an_upgrade_names_its_cause(front: Fronted) -> None:
+    (answer,) = front.exchange(AMBIGUOUS["upgrade with a body"] + HIDDEN)
+    assert b"upgrade to HTTP/2. Use HTTP/1.1." in answer.body
+
+
 def test_bytes_after_an_upgrade_are_ignored(front: Fronted) -> None:
     asked = b"GET /first HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
     for parts in ((asked + HIDDEN,), (asked, HIDDEN)):

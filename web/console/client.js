@@ -126,6 +126,7 @@ function browserStorage(name) {
 
 // clients/typescript/ids.ts
 var newId = () => globalThis.crypto?.randomUUID?.() ?? "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, () => Math.floor(Math.random() * 16).toString(16));
+var isSameId = (one, other) => String(one).toLowerCase() === String(other).toLowerCase();
 var nextNumber = (last) => Math.max(last + 1, Date.now() * 2048) + Math.floor(Math.random() * 1024);
 
 // clients/typescript/errors.ts
@@ -974,7 +975,7 @@ var DEADLINES = ["watch_journey", "extend_watch"];
 var isSos = ({ name }) => name === "raise_sos";
 var isAllClear = ({ name }) => ALL_CLEARS.includes(name);
 var isPositions = ({ name, given }) => name in MOST_POINTS && Array.isArray(given.points);
-var isEndedBy = (call, end) => end.name === "end_journey" && DEADLINES.includes(call.name) && call.given.journey_id === end.given.journey_id;
+var isEndedBy = (call, end) => end.name === "end_journey" && DEADLINES.includes(call.name) && isSameId(call.given.journey_id, end.given.journey_id);
 var groupOf = (call) => isPositions(call) ? call.given.journey_id ?? call.name : call;
 function combined(first, calls, most) {
   const points = [];
@@ -1034,7 +1035,7 @@ var Order = class {
     if (isAllClear(call)) return isAllClear(earlier);
     const ids = Object.keys(call.given).filter((field) => field.endsWith("_id") && call.given[field]);
     if (!ids.length) return call.name === earlier.name;
-    if (!ids.some((field) => call.given[field] === earlier.given[field])) return false;
+    if (!ids.some((field) => isSameId(call.given[field], earlier.given[field]))) return false;
     if (!call.given.journey_id || earlier.name === "start_journey") return true;
     if (isPositions(call)) return false;
     if (isEndedBy(earlier, call)) return !this.#isLimited(earlier) && (this.#errors.get(earlier) ?? 0) < STUCK_AFTER;
@@ -1180,7 +1181,7 @@ var Queue = class {
       if (!found.has(call) && removedAt < began) this.#removed.delete(call);
     }
     const missing = known.filter((call) => !found.has(call) && isSettled(call));
-    const isWithdrawn = (sos) => rows.some((row) => row.name === "cancel_sos" && row.given.alert_id === sos.given.alert_id);
+    const isWithdrawn = (sos) => rows.some((row) => row.name === "cancel_sos" && isSameId(row.given.alert_id, sos.given.alert_id));
     const gone = missing.filter((call) => !this.#pressedHere.has(call) || isWithdrawn(call));
     for (const call of gone) this.#forget(call);
     for (const call of missing.filter((each) => this.#calls.has(each))) {
@@ -1278,7 +1279,7 @@ var Outbox = class {
   async withdrawSos(alert_id, said_at = this.#parts.time()) {
     const person = await this.#parts.auth.requireOwner();
     await this.queue.load();
-    const presses = this.queue.actions(person).filter((call) => isSos(call) && call.given.alert_id === alert_id);
+    const presses = this.queue.actions(person).filter((call) => isSos(call) && isSameId(call.given.alert_id, alert_id));
     await Promise.all([this.enqueue({ name: "cancel_sos", given: { alert_id, said_at }, person }), this.queue.remove(presses)]);
   }
   /** Change the arguments of the queued calls that match, for example to add a position to an SOS. */
@@ -1613,7 +1614,7 @@ var SafeRoute = class {
     const device_id = await this.#values.peek("device") ?? newId();
     await this.#values.write("device", device_id);
     const status = await this.#calls.call("continue_walk", { journey_id, device_id }, {}, person);
-    const saved = { subject: journey_id, person, status };
+    const saved = { subject: journey_id.toLowerCase(), person, status };
     await this.#values.write("current-walk", saved);
     const walk = this.#walk(saved);
     await walk.update();

@@ -73,7 +73,7 @@ class OutsideRoutes:
         else:
             endpoint = await self._catalogue.endpoint(SCHEMA, "safe_routes")
             named = in_address(request.scope["query_string"], endpoint)
-        if "at" in named and "depart_at" not in named:
+        if "at" in named and named.get("depart_at") is None:
             named["depart_at"] = named.pop("at")
         return named
 

@@ -115,7 +115,7 @@ class SafeRoute(Functions):
 
     async def continue_walk(self, journey_id: str) -> Walk:
         """Take over a watched walk from another device. This needs a network."""
-        walk = self._walk(str(journey_id), await self.auth.require_owner())
+        walk = self._walk(str(journey_id).lower(), await self.auth.require_owner())
         await walk.take_over()
         return walk
 

@@ -122,9 +122,10 @@ class LiveClient:
         RefusedError.
         """
         self._raise_failure()
+        topics = tuple(dict.fromkeys(map(str.lower, topics)))  # as the gateway spells them
         if twice := self._watches.keys() & set(topics):
             raise ValueError(f"watched already: {', '.join(sorted(twice))}")
-        watch = Watch(topics, since or {})
+        watch = Watch(topics, {topic.lower(): seq for topic, seq in (since or {}).items()})
         self._watches.update(dict.fromkeys(topics, watch))
         try:
             await self._subscribe(topics)

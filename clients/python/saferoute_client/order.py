@@ -32,7 +32,11 @@ class Entry:
     """A queued call, with what this run knows about it."""
 
     def __init__(self, call: QueuedCall) -> None:
-        self.call, self.name, self.walk = call, call["name"], call["given"].get("journey_id")
+        given = call["given"].items()
+        self.ids = {
+            name: str(each).lower() for name, each in given if name.endswith("_id") and each
+        }
+        self.call, self.name, self.walk = call, call["name"], self.ids.get("journey_id")
         self.age = (call.get("order", 0), call.get("id", 0))
         has_points = isinstance(call["given"].get("points"), list)
         self.is_positions = has_points and self.name in _MOST_POINTS
@@ -139,9 +143,8 @@ class Order:
             return earlier.name in ALL_CLEARS  # The last code that she entered counts.
         if entry.walk:
             return entry.walk == earlier.walk and self._depends_in_walk(entry, earlier)
-        given, other = entry.call["given"], earlier.call["given"]
-        ids = [name for name in given if name.endswith("_id") and given[name]]
-        return any(given[n] == other.get(n) for n in ids) if ids else entry.name == earlier.name
+        ids = entry.ids.items()
+        return bool(ids & earlier.ids.items()) if ids else entry.name == earlier.name
 
     def _depends_in_walk(self, entry: Entry, earlier: Entry) -> bool:
         if earlier.name == "start_journey":

@@ -1203,14 +1203,14 @@ class AddContactArguments(TypedDict):
     address: str
     from_name: str
     priority: NotRequired[int | None]
-    language: NotRequired[str]
+    language: NotRequired[str | None]
     code: NotRequired[str | None]
 
 
 class AddDeviceArguments(TypedDict):
     endpoint_id: str
     token: str
-    data_messages: NotRequired[bool]
+    data_messages: NotRequired[bool | None]
 
 
 class AddGeofenceArguments(TypedDict):
@@ -1254,7 +1254,7 @@ AlertStatusAnswer: TypeAlias = AlertStatus | ToldAlert
 
 
 class AlertsSinceArguments(TypedDict):
-    seq: NotRequired[int]
+    seq: NotRequired[int | None]
 
 
 class AlertsSinceAnswer(TypedDict):
@@ -1286,7 +1286,7 @@ class CheckInArguments(TypedDict):
 
 class CheckInByLinkArguments(TypedDict):
     token: str
-    answer: NotRequired[Literal["ok", "home", "more_time", "help"]]
+    answer: NotRequired[Literal["ok", "home", "more_time", "help"] | None]
     code: NotRequired[str | None]
     lon: NotRequired[float | None]
     lat: NotRequired[float | None]
@@ -1332,7 +1332,7 @@ class ContinueWalkArguments(TypedDict):
 class CrimesNearArguments(TypedDict):
     lon: float
     lat: float
-    radius_m: NotRequired[float]
+    radius_m: NotRequired[float | None]
     since: NotRequired[str | None]
     until: NotRequired[str | None]
 
@@ -1372,7 +1372,7 @@ class HelpNearbyArguments(TypedDict):
     lat: float
     at: NotRequired[str | None]
     walking_speed_mps: NotRequired[float | None]
-    step_free: NotRequired[bool]
+    step_free: NotRequired[bool | None]
     keep_away: NotRequired[list[KeepAway] | None]
 
 
@@ -1399,7 +1399,7 @@ class LocalFactsAnswer(TypedDict):
 
 class MyAlertsArguments(TypedDict):
     before: NotRequired[str | None]
-    limit: NotRequired[int]
+    limit: NotRequired[int | None]
 
 
 MyAlertsAnswer: TypeAlias = list[Alert]
@@ -1416,7 +1416,7 @@ MyIncidentReportsAnswer: TypeAlias = list[Incident]
 
 class MyJourneysArguments(TypedDict):
     before: NotRequired[str | None]
-    limit: NotRequired[int]
+    limit: NotRequired[int | None]
 
 
 MyJourneysAnswer: TypeAlias = list[Journey]
@@ -1477,8 +1477,8 @@ MyWatchesAnswer: TypeAlias = list[MyWatchesAnswerItem]
 class PlaceAtArguments(TypedDict):
     lon: float
     lat: float
-    language: NotRequired[str]
-    precision: NotRequired[Literal["exact", "street", "area"]]
+    language: NotRequired[str | None]
+    precision: NotRequired[Literal["exact", "street", "area"] | None]
 
 
 class RaiseDrillArguments(TypedDict):
@@ -1497,7 +1497,7 @@ class RaiseSosArguments(TypedDict):
     lon: NotRequired[float | None]
     lat: NotRequired[float | None]
     message: NotRequired[str | None]
-    silent: NotRequired[bool]
+    silent: NotRequired[bool | None]
     raised_at: NotRequired[str | None]
     accuracy_m: NotRequired[float | None]
     countdown_s: NotRequired[int | None]
@@ -1507,10 +1507,10 @@ class RaiseSosArguments(TypedDict):
 class ReachableSafelyArguments(TypedDict):
     lon: float
     lat: float
-    minutes: NotRequired[float]
+    minutes: NotRequired[float | None]
     at: NotRequired[str | None]
     walking_speed_mps: NotRequired[float | None]
-    step_free: NotRequired[bool]
+    step_free: NotRequired[bool | None]
     keep_away: NotRequired[list[KeepAway] | None]
 
 
@@ -1621,7 +1621,7 @@ class Parameters(TypedDict):
 class RequestReportArguments(TypedDict):
     report_id: str
     kind: Literal["journey_report", "gpx", "export", "route_safety"]
-    parameters: NotRequired[Parameters]
+    parameters: NotRequired[Parameters | None]
 
 
 class ResendContactInvitationArguments(TypedDict):
@@ -1698,7 +1698,7 @@ class SafeRoutesArguments(TypedDict):
     avoid: NotRequired[list[str] | None]
     guidance: NotRequired[Guidance | bool | None]
     walking_speed_mps: NotRequired[float | None]
-    step_free: NotRequired[bool]
+    step_free: NotRequired[bool | None]
     keep_away: NotRequired[list[KeepAway] | None]
 
 
@@ -1708,10 +1708,10 @@ class SafestDepartureArguments(TypedDict):
     to_lon: float
     to_lat: float
     depart_at: NotRequired[str | None]
-    hours: NotRequired[int]
+    hours: NotRequired[int | None]
     max_detour: NotRequired[float | None]
     walking_speed_mps: NotRequired[float | None]
-    step_free: NotRequired[bool]
+    step_free: NotRequired[bool | None]
     keep_away: NotRequired[list[KeepAway] | None]
 
 
@@ -1767,9 +1767,9 @@ class SetWalkNoteArguments(TypedDict):
 
 class ShareJourneyArguments(TypedDict):
     journey_id: str
-    expires_in: NotRequired[str]
-    precision: NotRequired[Literal["exact", "street", "area"]]
-    show_route: NotRequired[bool]
+    expires_in: NotRequired[str | None]
+    precision: NotRequired[Literal["exact", "street", "area"] | None]
+    show_route: NotRequired[bool | None]
 
 
 class ShareJourneyAnswer(Share):
@@ -1826,9 +1826,9 @@ class WatchJourneyArguments(TypedDict):
     route: NotRequired[LineString | str | None]
     deviation_m: NotRequired[float | None]
     battery_floor: NotRequired[float | None]
-    grace: NotRequired[str]
+    grace: NotRequired[str | None]
     starts_at: NotRequired[str | None]
-    tell_arrival: NotRequired[bool]
+    tell_arrival: NotRequired[bool | None]
     still_after: NotRequired[str | None]
     walking_speed_mps: NotRequired[float | None]
 
@@ -1908,9 +1908,9 @@ class Checks(TypedDict):
     route: NotRequired[LineString | str | None]
     deviation_m: NotRequired[float | None]
     battery_floor: NotRequired[float | None]
-    grace: NotRequired[str]
+    grace: NotRequired[str | None]
     starts_at: NotRequired[str | None]
-    tell_arrival: NotRequired[bool]
+    tell_arrival: NotRequired[bool | None]
     still_after: NotRequired[str | None]
     walking_speed_mps: NotRequired[float | None]
 
@@ -1920,7 +1920,7 @@ class Sos(TypedDict):
     lon: NotRequired[float | None]
     lat: NotRequired[float | None]
     message: NotRequired[str | None]
-    silent: NotRequired[bool]
+    silent: NotRequired[bool | None]
     raised_at: NotRequired[str | None]
     accuracy_m: NotRequired[float | None]
     countdown_s: NotRequired[int | None]

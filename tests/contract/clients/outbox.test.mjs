@@ -25,7 +25,7 @@ async function recover(field) {
 }
 
 test("a withdrawn SOS is replaced by its cancellation", async () => {
-  await api.outbox.withdrawSos(await press());
+  await api.outbox.withdrawSos((await press()).toUpperCase());
   assert.deepEqual(await recover("name"), ["cancel_sos"]);
 });
 

@@ -12,6 +12,7 @@ from saferoute_client import (
     RefusedError,
     Snapshot,
     client,
+    watch_events,
 )
 from tests.contract.live.conftest import Town, following, recent, token
 from tests.support.serving import Api
@@ -53,6 +54,28 @@ async def test_the_client_sends_positions_and_a_watcher_receives_them(town: Town
         ):
             [stands] = await following(seen, 1)
             assert isinstance(stands, Snapshot)
+
+
+async def test_a_topic_may_have_its_id_in_capitals(town: Town, join):
+    walk = town.walk()
+    topic, capitals = f"journey:{walk.journey_id}", f"journey:{str(walk.journey_id).upper()}"
+    events = f"{town.api.url}/live/events"
+    async with LiveClient(at(town.gateways[0]), token=token(walk.person)) as live:
+        for stream in (
+            live.watch(capitals),
+            watch_events(events, capitals, token=token(walk.person)),
+        ):
+            async with aclosing(stream):
+                assert (await following(stream, 1))[0].topic == topic
+    watcher = join(walk.person)
+    watcher.next()
+    for leaving in (topic, capitals):
+        watcher.send(subscribe=capitals)
+        assert [watcher.next()["type"] for _ in range(2)] == ["subscribed", "snapshot"]
+        watcher.send(unsubscribe=leaving)
+        await asyncio.to_thread(town.post, walk, recent(minutes=1))
+        watcher.send(ping=1)
+        assert watcher.next()["type"] == "pong"
 
 
 async def test_rejections_raise_an_error(town: Town, person: str):

@@ -121,7 +121,7 @@ def test_a_stranger_cannot_subscribe_to_a_walk_or_a_user_topic(
         stranger.send(subscribe=name)
         refused = stranger.next()
         assert (refused["type"], refused["code"], refused["topic"]) == ("error", "SR002", name)
-    for name in ("journey:1", "everything", f"user:{person.upper()}"):
+    for name in ("journey:1", "everything", f"user:{person}0"):
         stranger.send(subscribe=name)
         assert stranger.next()["code"] == "SR018"
     town.post(walk, recent(minutes=1))

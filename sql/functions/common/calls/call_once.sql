@@ -23,7 +23,9 @@ as $$
 declare
     v_caller_id uuid;
     v_owner constant text := core.key_owner_claims(p_claims, p_arguments);
-    v_whole_digest constant bytea := sha256(convert_to(p_arguments::text, 'UTF8'));
+    v_key constant text := core.lower_uuids(p_key);
+    v_compared text := p_arguments;
+    v_whole_digest constant bytea := sha256(convert_to(core.lower_uuids(v_compared), 'UTF8'));
     v_digest bytea := v_whole_digest;
     v_known core.idempotency_keys;
     v_endpoint constant core.endpoints := (select e from core.endpoints as e where e.endpoint = p_endpoint);
@@ -33,7 +35,8 @@ begin
     -- Leave codes out of the digest. Otherwise a replay of the key, or the digest in an export, would confirm a guess.
     if v_codes is not null then
         if p_arguments::jsonb ?| v_codes then
-            v_digest := sha256(convert_to((p_arguments::jsonb - v_codes)::text, 'UTF8'));
+            v_compared := p_arguments::jsonb - v_codes;
+            v_digest := sha256(convert_to(core.lower_uuids(v_compared), 'UTF8'));
         end if;
     end if;
     perform set_config('request.jwt.claims', v_owner, true);
@@ -42,18 +45,19 @@ begin
         perform core.fail('SR081');
     end if;
     -- A concurrent retry waits here for the first request, and gets the same response if that one succeeded.
-    perform pg_advisory_xact_lock(hashtextextended(v_caller_id || p_key, 174));
+    perform pg_advisory_xact_lock(hashtextextended(v_caller_id || v_key, 174));
+    -- Release 1.3 stored keys and digests with the UUIDs as they were sent, so that form matches too.
     select k.* into v_known
     from core.idempotency_keys as k
-    where k.caller_id = v_caller_id and k.idempotency_key = p_key and k.created_at > now() - interval '24 hours';
+    where k.caller_id = v_caller_id and k.idempotency_key in (v_key, p_key) and k.created_at > now() - interval '24 hours';
     if v_known.status >= '400' and (v_known.endpoint <> p_endpoint or v_known.digest <> v_whole_digest) then
         -- A corrected code is a new attempt. The refusal expires, or its key could be used to search for her typo.
         update core.idempotency_keys as k set created_at = now() - interval '24 hours'
-        where k.caller_id = v_caller_id and k.idempotency_key = p_key;
+        where k.caller_id = v_caller_id and k.idempotency_key = v_known.idempotency_key;
     elsif found then
         if v_known.endpoint = p_endpoint and v_known.digest = '' then
             perform core.fail('SR083');
-        elsif v_known.endpoint <> p_endpoint or v_known.digest not in (v_digest, v_whole_digest) then
+        elsif v_known.endpoint <> p_endpoint or v_known.digest not in (v_digest, v_whole_digest, sha256(convert_to(v_compared, 'UTF8'))) then
             perform core.fail('SR080');
         end if;
         body := v_known.body;
@@ -89,7 +93,7 @@ begin
         perform set_config('role', 'none', true), set_config('request.jwt.claims', v_owner, true);
         insert into core.idempotency_keys as k (caller_id, idempotency_key, endpoint, digest, body, status, headers, subject_id)
         values (
-            v_caller_id, p_key, p_endpoint, v_digest,
+            v_caller_id, v_key, p_endpoint, v_digest,
             case when v_endpoint.replayed_by is null then body end, status, headers,
             -- A pattern is used, because parsing a large upload again is slow, and fails on some valid JSON.
             substring(p_arguments::text from '"(?:journey|place)_id"\s*:\s*"((?:[0-9a-fA-F]{4}-?){7}[0-9a-fA-F]{4})"')::uuid

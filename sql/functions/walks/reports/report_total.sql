@@ -17,7 +17,7 @@ begin
     elsif coalesce(p_kind not in ('journey_report', 'gpx', 'export', 'route_safety'), true) then
         perform core.fail('SR018', 'kind must be journey_report, gpx, export or route_safety.');
     end if;
-    select k.name into v_unknown from jsonb_object_keys(p_parameters - v_known) as k (name) limit 1;
+    select k.name into v_unknown from jsonb_object_keys(jsonb_strip_nulls(p_parameters) - v_known) as k (name) limit 1;
     if found then
         perform core.fail('SR018', format('parameters.%s is not a parameter of a report of kind %s', left(v_unknown, 40), p_kind));
     elsif p_kind in ('journey_report', 'gpx') then

@@ -30,7 +30,8 @@ begin
             select r.* into v_report from core.reports as r where r.report_id = p_report_id and r.user_id = p_user_id;
         end if;
     end if;
-    if v_report.report_id is null or (v_report.kind, v_report.parameters) is distinct from (p_kind, v_parameters) then
+    if v_report.report_id is null or v_report.kind is distinct from p_kind
+        or core.lower_uuids(v_report.parameters::text)::jsonb <> core.lower_uuids(v_parameters::text)::jsonb then
         perform core.fail('SR110', format('report %s', p_report_id));
     end if;
     return core.report_summary(v_report);
