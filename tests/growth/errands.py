@@ -46,8 +46,7 @@ def _maps(town: MeteredTown, zoe: Walker) -> None:
     run("api.route_safety", _LINE)
     run("tasks.route_safety", _LINE)
     run("tasks.plan_walks", _LINE, None)
-    for name in ("format_walks", "tell_walks"):
-        run(f"tasks.{name}", _LINE, None, None, None)
+    run("tasks.format_walks", _LINE, None, None, None)
     for layer in ("base", "incidents", "risk", "streets"):
         run(f"tiles.{layer}", *_TILE)
     run("tiles.answer", "streets", *_TILE, {})

@@ -56,7 +56,6 @@ def play(town: MeteredTown, zoe: Walker) -> None:
     town.work()
     town.rehearse("api.remove_journey", zoe.walk, user_id=zoe.user_id)
     zoe.call("revoke_share", share_id=zoe.ids["share_id"])
-    town.run("live.closed_shares", [zoe.ids["share_id"]])
     town.run("live.share_end", _digest(zoe.ids["link"].partition("#")[2]))
 
 

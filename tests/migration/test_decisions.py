@@ -43,6 +43,9 @@ def test_decisions_from_before_the_upgrade_outlive_a_restore(cluster_directory):
                 db.execute("select core.carry_over(%s)", kept)
                 assert db.execute(FOUND).fetchone()[:3] == expected[:3]
             list(bring_up_to_date(restored, known()))
-            db.execute("select core.carry_over(%s)", kept)
+            with db.transaction():
+                batches = "select jsonb_array_elements(%s::jsonb -> 'batches')"
+                db.execute(f"declare batches cursor for {batches}", kept)
+                db.execute("select core.replay('batches')")
             assert db.execute(FOUND).fetchone() == expected
             assert set(db.execute("table core.contact_links")) == links

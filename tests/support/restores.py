@@ -71,4 +71,4 @@ class World:
 
     def carry_over(self):
         self.db.execute("set role saferoute_owner")
-        self.to_erase = self.one("select core.carry_over(%s)", Jsonb(self.kept))
+        self.to_erase = self.one("select tests.carry_over(%s)", Jsonb(self.kept))

@@ -93,7 +93,7 @@ def test_the_rows_are_those_of_the_moment_and_what_people_did_since(shared_db, t
         expected = truth | (contents(world, own) if own else set())
         with db.transaction(force_rollback=True):
             db.execute("set role saferoute_owner")
-            world.one("select core.carry_over(%s)", kept)
+            world.one("select tests.carry_over(%s)", kept)
             differing = {name for name, _ in contents(world, {*carried, *own}) ^ expected}
             assert plan.lacks_decisions == (table == "decisions")
             if differing and not plan.lacks_decisions:

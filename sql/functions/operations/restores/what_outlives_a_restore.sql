@@ -30,4 +30,4 @@ end
 $$;
 
 comment on function core.what_outlives_a_restore(timestamptz) is
-'Returns core.changes_since as one value of at most 256 MB, for core.carry_over.';
+'Returns core.changes_since as one value of at most 256 MB, without which version 1.0 cannot restore a newer database to roll it back.';

@@ -1,5 +1,5 @@
 -- Some changes, such as erasures and revoked keys, must not be undone by a point-in-time restore. They are exported
--- before the restore, and core.carry_over applies them again afterwards.
+-- before the restore, and tests.carry_over applies them again afterwards.
 select plan(11);
 
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
@@ -87,7 +87,7 @@ values ('00000000-0000-4000-8000-000000000002', '+37799000002', now(), '$argon2i
 do $$ begin perform setval('core.maintenance_runs_run_id_seq', 800); end $$;
 
 set local role saferoute_owner;
-create temporary table carried as select core.carry_over(kept) as digests from kept;
+create temporary table carried as select tests.carry_over(kept) as digests from kept;
 reset role;
 
 select is(
@@ -125,4 +125,4 @@ select results_eq(
     'archives written after the restore point are registered again, so that later erasures cover them'
 );
 set local role saferoute_owner;
-select is((select core.carry_over(kept) from kept), array[core.user_digest('00000000-0000-4000-8000-000000000002')], 'a second call names the user again, until she is erased');
+select is((select tests.carry_over(kept) from kept), array[core.user_digest('00000000-0000-4000-8000-000000000002')], 'a second call names the user again, until she is erased');

@@ -167,7 +167,7 @@ begin
     v_kept := core.what_outlives_a_restore(now());
     raise sqlstate 'ZZ001'; -- Roll back, as the restore does.
 exception when sqlstate 'ZZ001' then
-    perform core.carry_over(v_kept);
+    perform tests.carry_over(v_kept);
 end
 $$;
 select is(pg_temp.account() || (select count(*) from core.notification_endpoints), '00 hers0', 'his mailbox, password and device do not come back');

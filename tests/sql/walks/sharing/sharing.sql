@@ -135,9 +135,11 @@ select is(
 reset role;
 select ok((select pg_temp.opened(s.exact ->> 'link') is null from shares as s), 'a revoked link opens nothing');
 select results_eq(
-    $$select live.closed_shares(array[(exact ->> 'share_id')::uuid, (street ->> 'share_id')::uuid]) from shares$$,
-    $$select (exact ->> 'share_id')::uuid from shares$$,
-    'closed_shares returns only the revoked link'
+    $$select coalesce(to_timestamp(ends_at) > now(), false) from shares, unnest(live.share_leases(
+        array[(exact ->> 'share_id')::uuid, (street ->> 'share_id')::uuid], array[tests.walk_id(), tests.walk_id()]
+    )) as ends_at$$,
+    array[false, true],
+    'only the revoked link has lost its lease'
 );
 update core.journey_shares set expires_at = now()
 where expires_at < now() + interval '2 hours';

@@ -88,7 +88,7 @@ select set_config('test.kept', core.what_outlives_a_restore(now())::text, true);
 update core.trackers set digest = pg_temp.digest(), revoked_at = null
 where tracker_id = tests.id(1);
 delete from core.decisions;
-select core.carry_over(current_setting('test.kept')::jsonb);
+select tests.carry_over(current_setting('test.kept')::jsonb);
 select is(pg_temp.sos('0'), null, 'a revoked key stays revoked after a restore');
 
 select * from finish();
