@@ -142,6 +142,10 @@ class Rules:
     digest: str
     """Changes with any row, so that the next import reads even an unchanged file again."""
 
+    def has_steps(self, tags: Tags) -> bool:
+        """Return whether a way, a barrier or a door has at least one step."""
+        return self.steps.matches_part(tags) or tags.get("step_count") not in (None, "0", "no")
+
 
 def read_rules(connection: psycopg.Connection) -> Rules:
     """Read the rules. Raises OperatorError if a row could have no effect, or is missing."""

@@ -46,9 +46,8 @@ def wheelchair(tags: Tags, rules: Rules, *, is_door: bool) -> str | None:
         return "limited"
     if not rules.fit_for_wheels.matches(tags):
         has_ramp = rules.wheelchair_ramp.matches(tags)
-        has_steps = rules.steps.matches_part(tags) or tags.get("step_count", "0") not in ("0", "no")
         barriers = rules.unfit_for_wheels, rules.narrow, rules.raised_kerb
-        if (has_steps and not has_ramp) or any(each.matches_part(tags) for each in barriers):
+        if (rules.has_steps(tags) and not has_ramp) or any(b.matches_part(tags) for b in barriers):
             return "no"
         if not has_ramp:
             return None

@@ -34,7 +34,7 @@ def barrier(tags: Tags, rules: Rules, *, crosses_kerb: bool = True) -> str | Non
     """
     if conveyance(tags, rules) == "escalator":
         return "escalator"
-    if _has_steps(tags, rules) and not rules.wheelchair_ramp.matches(tags):
+    if rules.has_steps(tags) and not rules.wheelchair_ramp.matches(tags):
         return "steps"
     if rules.stile.matches_part(tags):
         return "stile"
@@ -74,10 +74,6 @@ def _clear_width_m(tags: Tags, rules: Rules) -> float:
     return least
 
 
-def _has_steps(tags: Tags, rules: Rules) -> bool:
-    return rules.steps.matches_part(tags) or tags.get("step_count") not in (None, "0", "no")
-
-
 def is_kerb_low(tags: Tags, rules: Rules) -> bool | None:
     """Return whether wheels can pass a kerb, or None if the tags show no kerb."""
     is_kerb = "kerb" in (tags.get("barrier") or "")
@@ -92,8 +88,12 @@ def is_kerb_low(tags: Tags, rules: Rules) -> bool | None:
 
 
 def _slope_percent(tags: Tags) -> float:
+    """Return the steeper of the slopes along and across a way, or 0."""
+    return max(_percent((tags.get(key) or "").lower()) for key in ("incline", "incline:across"))
+
+
+def _percent(text: str) -> float:
     """Return the steepest slope in a value such as "-8 %", "5-12%", "10°" or "1:12", or 0."""
-    text = f"{tags.get('incline') or ''}; {tags.get('incline:across') or ''}".lower()
     slope = max(
         (
             float(rise.replace(",", ".")) * (100 / float(run) if run else 1)
@@ -119,15 +119,14 @@ def is_difficult(tags: dict[str, str], rules: Rules, *, is_street: bool = False)
     if not is_street:
         return _is_soft_or_steep(tags, rules)
     # Sidewalks have the slope of their street, but not its surface.
-    has_sidewalk = tags.get("sidewalk") in ("both", "left", "right", "yes")
-    shared = {"incline": tags.get("incline", "")} if has_sidewalk else tags
+    shared = {"incline": tags.get("incline", "")} if walkable.has_sidewalk(tags, rules) else tags
     sides = (shared | _sidewalk(tags, side) for side in ("left", "right"))
     return all(rules.unfit_for_wheels.matches_part(s) or is_difficult(s, rules) for s in sides)
 
 
 def is_known_as_fit(tags: dict[str, str], rules: Rules) -> bool:
     """Return whether a tag says that a way without a barrier suits wheels, and none denies it."""
-    if rules.wheelchair_ramp.matches(tags) and _has_steps(tags, rules):
+    if rules.wheelchair_ramp.matches(tags) and rules.has_steps(tags):
         return True  # The other tags describe the steps beside the ramp.
     parts = tags, _sidewalk(tags, "left"), _sidewalk(tags, "right")
     if any(_speaks_against(part, rules) for part in parts if part):

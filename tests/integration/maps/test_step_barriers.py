@@ -67,6 +67,10 @@ IS_KNOWN = {
         for slope in ("25%", "-10 %", "+7,5%", "5°", "15", "1:8", "3-9%", "steep", "up")
     },
     **{(f"{PAVED}|incline={slope}", ""): True for slope in ("0", "-5 %", "2°", "1:20", "no")},
+    (f"{PAVED}|incline=5%|incline:across=1°", ""): True,
+    (f"{PAVED}|incline=2°|incline:across=5%", ""): True,
+    (f"{PAVED}|incline=5°|incline:across=1%", ""): False,
+    (f"{PAVED}|incline=1%|incline:across=5°", ""): False,
     (f"{PAVED}|incline=8%|wheelchair=yes", ""): True,
     (f"{PAVED}|incline=25%|wheelchair=yes", ""): False,
     ("highway=steps|ramp:wheelchair=yes|incline=40%", ""): True,
@@ -86,7 +90,14 @@ IS_KNOWN = {
         )
     },
 }
+COBBLED = f"{STREET}|surface=cobblestone"
 FACTS = {
+    **{
+        (f"{COBBLED}|sidewalk{tag}", ""): ("step_barrier", {None})
+        for tag in ("=both", "=left", ":both=yes", ":right=yes")
+    },
+    (f"{COBBLED}|sidewalk:both=no", ""): ("step_barrier", {"difficult"}),
+    (f"{COBBLED}|sidewalk:both=yes|incline=25%", ""): ("step_barrier", {"difficult"}),
     (f"{STREET}|sidewalk=separate", ""): ("has_separate_sidewalk", {True}),
     (f"{STREET}|sidewalk:left=separate|sidewalk:right=yes", ""): ("has_separate_sidewalk", {False}),
     ("highway=elevator", ""): ("conveyance", {"lift"}),
