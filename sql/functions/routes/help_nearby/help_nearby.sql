@@ -15,7 +15,6 @@ declare
     v_answer record;
     v_walk json;
     v_figures record;
-    v_access text;
     v_entry json;
     v_places json[] := '{}';
     v_behind_steps json[] := '{}'; -- These only fill the list up.
@@ -45,7 +44,6 @@ begin
         continue when v_place.open_min * 60 <= v_figures.duration_s;
         continue when v_place.kind not in ('police', 'hospital') and v_figures.steps like '%private%'
             and core.is_for_residents(v_city, st_point(v_place.lon, v_place.lat, 4326), p_position);
-        v_access := case when p_needs.is_step_free then core.wheelchair_access(v_city.city_id, st_point(v_place.lon, v_place.lat, 4326)) end;
         v_entry := concat(core.unclosed_json_object(json_build_object(
             'name', v_place.name,
             'kind', v_place.kind,
@@ -66,7 +64,8 @@ begin
             'walk', v_walk
         )), case when p_needs.is_step_free then format(
             -- An accessible door is of no use behind steps.
-            ', "wheelchair" : "%s"', case when (v_access, v_answer.end_obstacle) = ('yes', 'steps') then 'unknown' else v_access end)
+            ', "wheelchair" : "%s"',
+            case when (v_place.wheelchair, v_answer.end_obstacle) = ('yes', 'steps') then 'unknown' else v_place.wheelchair end)
         end, '}');
         if v_answer.end_obstacle = 'steps' and v_place.kind not in ('police', 'hospital') then
             v_behind_steps := v_behind_steps || v_entry;

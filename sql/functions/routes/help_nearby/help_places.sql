@@ -10,7 +10,6 @@ declare
     v_most constant integer := 9;
     v_local constant timestamp := p_at at time zone p_city.time_zone;
     v_found core.help_place[] := '{}';
-    v_access text[] := '{}'; -- The core.wheelchair_access of each found place, if she needs it.
     v_missing text[] := '{police,hospital,station,bar}';
     v_kinds text[];
     v_open integer := 0;
@@ -24,7 +23,10 @@ begin
         -- The margin includes both entries of a place that the map has twice, on either side of the ring's border.
         v_box := core.expand_metres(p_position, v_outer_m + 120);
         v_found := v_found || array(
-            select (n.name, n.help_kind, st_x(n.geom), st_y(n.geom), n.street, n.house_number, n.opening_hours, n.open_min, n.metres)::core.help_place
+            select (
+                n.name, n.help_kind, st_x(n.geom), st_y(n.geom), n.street, n.house_number, n.opening_hours, n.open_min,
+                n.metres, case when p_needs.is_step_free then core.wheelchair_access(p_city.city_id, n.geom) end
+            )::core.help_place
             from (
                 select distinct on (p.help_kind collate "C", p.name collate "C", d.x, d.y)
                     p.*, d.metres, case when p.open_minutes is not null then core.open_for(p, v_local) end as open_min
@@ -47,16 +49,12 @@ begin
                 where core.metres_apart(center(k.place)::geometry, n.geom)
                     < least(radius(k.place), core.metres_apart(center(k.place)::geometry, p_position))
             )));
-        v_access := v_access || array(
-            select core.wheelchair_access(p_city.city_id, st_point(f.lon, f.lat, 4326))
-            from unnest(v_found[cardinality(v_access) + 1:]) as f
-            where p_needs.is_step_free);
         select count(f.open_min), array_agg(f.kind) into v_open, v_kinds
-        from unnest(v_found) with ordinality as f
-        where v_access[f.ordinality] is distinct from 'no';
+        from unnest(v_found) as f
+        where f.wheelchair is distinct from 'no';
         v_missing := array(select unnest(v_missing) except select unnest(v_kinds));
         -- Look one ring farther for a place that is known to be accessible.
-        if p_needs.is_step_free and v_outer_m = 200 and 'yes' <> all(v_access) then
+        if p_needs.is_step_free and v_outer_m = 200 and 'yes' <> all(select f.wheelchair from unnest(v_found) as f) then
             v_open := 0;
         end if;
         exit when v_open >= v_most and v_missing = '{}';
@@ -65,7 +63,7 @@ begin
     return array(
         select v_found[f.ordinality]
         from unnest(v_found) with ordinality as f
-        cross join lateral (select v_access[f.ordinality] = 'no' is true, v_access[f.ordinality] = 'yes' is true) as w (is_barred, is_fit)
+        cross join lateral (select f.wheelchair = 'no' is true, f.wheelchair = 'yes' is true) as w (is_barred, is_fit)
         window of_kind as (partition by f.kind order by w.is_barred, f.metres)
         order by
             f.open_min is not null and row_number() over (partition by f.open_min is null order by w.is_barred, f.metres) <= 3 desc,

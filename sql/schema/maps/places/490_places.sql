@@ -208,9 +208,10 @@ do $$
 begin
     if to_regtype('core.help_place') is null then
         create type core.help_place as (
-            name text, kind text, lon float8, lat float8, street text, house_number text, opening_hours text, open_min integer, metres float8
+            name text, kind text, lon float8, lat float8, street text, house_number text, opening_hours text, open_min integer, metres float8,
+            wheelchair text
         );
     end if;
 end
 $$;
-comment on type core.help_place is 'A place where a walker may find help, with its core.open_for and its distance in a straight line.';
+comment on type core.help_place is 'A place where a walker may find help, with its core.open_for, its distance in a straight line and, for a step-free walk, its core.wheelchair_access.';
