@@ -55,7 +55,7 @@ def origin() -> dict[str, str | int]:
     """Return the commit, machine and date that are saved with every result.
 
     `commit_number` is the number of commits up to and including HEAD. It lets docs/performance.md
-    show how many commits old a result is, without access to the git history. A source archive has
+    choose the newest result, without access to the git history. A source archive has
     no commits, so its results count as the oldest.
     """
     is_clone = (REPOSITORY / ".git").exists()

@@ -5,16 +5,16 @@ import re
 from dataclasses import asdict
 
 from bench.report import Result, write_result
+from common.system.paths import REPOSITORY
 from ops.cli.reference import performance
 
-CALLS = "throughput of one process, my_journeys"
+CALLS = "calls of four stateless hosts"
 
 
 def record(bench, name, *results, **origin):
     (bench / name).mkdir()
-    entries = [
-        asdict(result) | {"commit_number": 1, "machine": "any"} | origin for result in results
-    ]
+    origin = {"commit_number": 1, "machine": "any", "date": "2026-01-02"} | origin
+    entries = [asdict(result) | origin for result in results]
     (bench / name / "result.json").write_text(json.dumps(entries))
 
 
@@ -22,29 +22,21 @@ def row(page, start):
     return next(line for line in page.splitlines() if line.startswith(f"|{start}"))
 
 
-def test_a_headline_result_is_compared_with_its_strongest_peer(tmp_path):
-    peers = (("FastAPI", 6.6), ("PostGraphile", 1.3), ("bare", 1.1))
-    record(tmp_path, "rpc", *(Result(CALLS, 1700, "1/s", *peer) for peer in peers))
-    record(tmp_path, "tiles", *(Result("from a standby, p50", 5, "ms", *peer) for peer in peers))
-    assert "|1.3 × PostGraphile|" in row(performance.page(tmp_path), "calls answered by one")
-    assert "|6.6 × FastAPI|" in row(performance.page(tmp_path), "an uncached map tile")
-
-
-def test_an_answer_takes_its_figure_load_and_machines_from_the_results(tmp_path):
+def test_an_answer_takes_its_figure_machines_and_dates_from_the_results(tmp_path):
     users = Result("users at the limit", 1234, "users", goal=">= 9999")
-    record(tmp_path, "capacity", users, Result("at the limit: calls", 56, "1/s"), machine="fast")
-    record(tmp_path, "primary", Result("uploads", 7, "1/s"), machine="slow", commit_number=9)
+    record(tmp_path, "capacity", users, machine="2 cores, AMD EPYC, 24 GB")
+    writes = Result("users whose writes were sent", 7, "users")
+    record(tmp_path, "primary", writes, machine="8 cores, slow, 4 GB", date="2026-03-04")
     answer = performance.page(tmp_path).partition("## How many users fit?")[2].partition("\n##")[0]
     assert "carries 1,234 users" in answer
-    assert "56 calls a second" in answer
-    assert "capacity/README.md) ran on fast (age 8)" in answer
-    assert "primary/README.md) ran on slow (age 0)" in answer
+    assert "capacity/README.md) (AMD EPYC, 2026-01-02)" in answer
+    assert "primary/README.md) (8 cores, slow, 2026-03-04)" in answer
 
 
 def test_the_load_of_an_sos_comes_from_the_name_of_its_measure(tmp_path):
     measure = "call until its texts are at the provider, p99, at 7 SOS a second"
     record(tmp_path, "alerts", Result(measure, 90, "ms"))
-    assert "**Load:** 7 SOS a second," in performance.page(tmp_path)
+    assert "The load is 7 SOS a second." in performance.page(tmp_path)
 
 
 def test_the_readme_gets_the_five_figures_and_keeps_its_other_lists(tmp_path):
@@ -58,39 +50,37 @@ def test_the_readme_gets_the_five_figures_and_keeps_its_other_lists(tmp_path):
     assert "40 % less" in figures
 
 
-def test_a_peer_that_has_an_entry_of_its_own_is_compared_too(tmp_path):
-    ours, theirs = "p99 until it is there, 1 x 1,000", "p99, 1 x 1,000, socket.io"
-    record(tmp_path, "live", Result(ours, 20, "ms"), Result(theirs, 40, "ms"))
-    assert "|0.5 × socket.io|" in row(performance.page(tmp_path), "time until a position")
+def test_the_newest_measurement_counts_whatever_its_machine(tmp_path):
+    name = "postmaster killed on {}: outage of calls for help".format
+    record(tmp_path, "ha", Result(name("fast"), 4, "s"), Result(name("slow"), 7, "s"))
+    file = tmp_path / "ha/result.json"
+    old, new = json.loads(file.read_text())
+    file.write_text(json.dumps([old, new | {"commit_number": 2}]))
+    assert "a median of 7 s if" in performance.page(tmp_path)
+
+
+def test_the_page_is_short_and_has_a_row_for_each_part_in_the_readme():
+    readme = (REPOSITORY / "README.md").read_text()
+    table = readme.partition("| part |")[2].partition("\n\n")[0]
+    parts, page = re.findall(r"(?m)^\| (.*?) \|", table), performance.page()
+    assert len(parts) == 9
+    assert re.findall(r"(?m)^\|(.*?)\|", page)[2:] == parts
+    assert len(page.split()) < 800
 
 
 def test_every_figure_of_the_page_is_recorded():
     assert not [line for line in performance.page().splitlines() if performance.MISSING in line]
 
 
-def test_a_result_shows_its_age_in_commits(tmp_path):
-    record(tmp_path, "rpc", Result(CALLS, 1, "1/s"), commit_number=100)
-    record(tmp_path, "other", Result("new", 1, "s"), commit_number=700)
-    assert "|600|" in row(performance.page(tmp_path), "calls answered by one")
-
-
-def test_each_result_names_its_machine(tmp_path):
-    record(tmp_path, "rpc", Result(CALLS, 1, "1/s"), machine="fast")
-    record(tmp_path, "tiles", Result("from a standby, p50", 5, "ms"), machine="slow")
-    page = performance.page(tmp_path)
-    assert "A (slow) or B (fast)" in page
-    assert "|B|" in row(page, "calls answered by one")
-    assert "|A|" in row(page, "an uncached map tile")
-
-
 def test_a_benchmark_without_a_result_is_shown_as_not_measured_yet(tmp_path):
-    assert "|not measured yet|" in row(performance.page(tmp_path), "an uncached map tile")
+    assert "not measured yet" in row(performance.page(tmp_path), "WebSockets")
 
 
 def test_a_written_result_records_everything_that_the_page_shows(tmp_path):
-    (tmp_path / "rpc").mkdir()
-    write_result(tmp_path / "rpc", "Calls", [Result(CALLS, 1, "1/s")])
-    assert "|1 a second||A|0|" in row(performance.page(tmp_path), "calls answered by one")
+    (tmp_path / "scale_out").mkdir()
+    write_result(tmp_path / "scale_out", "Calls", [Result(CALLS, 7, "1/s", "one", 3.9)])
+    shown = row(performance.page(tmp_path), "more hosts")
+    assert re.search(r"7 calls a second.*3.9 × one host.*\d{4}-\d\d-\d\d", shown)
 
 
 def test_a_result_is_saved_in_a_source_archive(tmp_path, monkeypatch):
