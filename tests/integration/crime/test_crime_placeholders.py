@@ -217,12 +217,13 @@ def test_a_file_that_adds_the_hours_of_one_kind_does_not_double_it(imported):
     assert (summary.loaded, summary.removed) == (14, 14)
 
 
-def test_the_summary_warns_of_crimes_that_return_with_only_their_month(imported):
+def test_crimes_that_return_with_only_their_month_are_not_doubled(imported):
     rows = crimes([1] * 60) + crimes([1] * 5, date="2024-04-09")
     imported(rows, dry_run=False)
     months = [row | {"date": row["date"][:7]} for row in rows]
-    assert "probably count twice" in " ".join(imported(months).notes)
-    assert "count twice" not in " ".join(imported([row | {"time": "7:13"} for row in rows]).notes)
+    for later in (months, [row | {"time": "7:13"} for row in rows]):
+        summary = imported(later)
+        assert summary.loaded == summary.removed > 60
 
 
 def test_a_late_report_does_not_replace_a_crime_without_an_hour(imported):

@@ -23,17 +23,17 @@ covered as materialized (
     select k.*
     from months as v
     cross join lateral (
-        select s.source, s.source_id, s.published_at, s.occurred_at, s.cell
+        select s.*, case when s.published_at between v.since and v.until then 'removed' else 'nearby' end as action
         from core.crime_key as s
         where s.source = v.source
-            and s.published_at between greatest(v.since, v.month) and least(v.until, v.month + interval '32 days')
+            and s.published_at between v.month and v.month + '32 days'
+            and (s.published_at = v.month or s.published_at >= v.since - interval '1 day')
             and date_trunc('month', s.published_at, p_load.time_zone) = v.month
         offset 0 -- OFFSET 0 makes the planner read each month by the index, instead of joining the whole table.
     ) as k
 ),
 missing as materialized (
-    select k.source, k.source_id, k.published_at, k.occurred_at, k.cell
-    from covered as k
+    select k.* from covered as k
     where not exists (
             select from core.crime_candidates as c
             where c.source = k.source and c.source_id = k.source_id and c.action <> 'rejected'
@@ -56,9 +56,9 @@ near as materialized (
         st_setsrid(st_pointfromgeohash(c.cell), 4326)::geography, p_city.walkable_bounds::geography, 295000
     )
 )
-select m.source, m.source_id, m.published_at, 'removed', m.occurred_at, m.cell
+select m.source, m.source_id, m.published_at, m.action, m.occurred_at, m.cell
 from missing as m inner join near as n on n.cell = m.cell
 $$;
 
 comment on function core.find_missing_crimes(core.cities, core.crime_loads) is
-'Finds the stored crimes that the imported file should contain but does not: those near this city that lie within the file''s months and time span. Adds them to core.crime_candidates with the action "removed".';
+'Finds the stored crimes that the imported file should contain but does not: those near this city that lie within the file''s months and time span. Adds them to core.crime_candidates with the action "removed", and those beside that span with "nearby".';

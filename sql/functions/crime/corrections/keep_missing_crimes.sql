@@ -17,6 +17,7 @@ declare
         where l.city_id = p_load.city_id and l.publisher = p_load.publisher order by l.load_id desc limit 1
     );
 begin
+    delete from core.crime_candidates as c where c.action = 'nearby';
     if not exists (select from core.crime_candidates as c where c.action = 'removed' and c.reason is null) then
         return;
     end if;
@@ -32,13 +33,12 @@ begin
     missing as (
         select
             d.source, d.source_id, core.publishers_id(d.source_id) as id, st_geohash(d.geom, 8) as spot,
-            c.published_at, d.cell, lower(d.published_category) as kind,
+            c.published_at, c.reason, d.cell, lower(d.published_category) as kind,
             date_trunc('minute', d.occurred_at) as minute,
             case when d.time_precision <> 'exact' then st_geohash(d.geom, 8) else d.cell end as place
         from core.crime_candidates as c
-        inner join stored as d
-            on d.cell = c.stood_in and d.occurred_at = c.stood_at and d.source = c.source and d.source_id = c.source_id
-        where c.action = 'removed' and c.reason is null
+        inner join stored as d using (source, source_id)
+        where c.action = 'removed' and c.reason is distinct from 'superseded'
     ),
     -- Count a crime as present if the file has it under another id, for example after a spreadsheet has reformatted the
     -- ids.
@@ -61,8 +61,8 @@ begin
     standing as (
         select
             m.source, m.source_id, m.published_at, m.cell, m.kind,
-            (r.source is not null or o.is_rejected or m.spot = any(o.spots)) is true as is_held,
-            r.source is not null as is_unchanged
+            (r.source is not null or m.reason = 'rewritten' or o.is_rejected or m.spot = any(o.spots)) is true as is_held,
+            r.source is not null or m.reason is not null as is_unchanged
         from missing as m
         left join renamed as r using (source, kind, minute, place)
         left join moved as o using (source, id)
@@ -95,7 +95,7 @@ begin
     counted as (
         select
             s.source, s.source_id, s.is_held,
-            s.published_at between e.since and e.until as is_between,
+            s.published_at between e.since and e.until as is_between, s.published_at in (e.since, e.until) as is_at_end,
             date_trunc('day', s.published_at, v_zone) in (date_trunc('day', e.earlier, v_zone), date_trunc('day', e.later, v_zone)) as is_day_cut,
             date_trunc('month', s.published_at, v_zone) in (date_trunc('month', e.earlier, v_zone), date_trunc('month', e.later, v_zone)) as is_month_cut,
             count(*) filter (where s.is_unchanged and not v_is_repeated) over around as repeated_around,
@@ -119,7 +119,7 @@ begin
             n.is_between
             and case
                 when n.is_held then true
-                when n.is_day_cut then false
+                when n.is_day_cut or n.is_month_cut and n.is_at_end then false
                 when n.is_month_cut then 2 * n.repeated_around >= greatest(10, n.held_around)
                 else n.repeated_around > 0 or n.held_around >= 10
             end
@@ -134,9 +134,9 @@ begin
         action = case when j.is_withdrawn then 'removed' else 'kept' end,
         reason = case when j.is_doubtful then 'doubtful' end
     from judged as j
-    where c.action = 'removed' and c.source = j.source and c.source_id = j.source_id;
+    where c.action = 'removed' and c.reason is null and c.source = j.source and c.source_id = j.source_id;
 
-    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(v_zone) || core.doubled_crimes_notes(v_zone)
+    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(v_zone)
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
         and exists (select from core.crime_candidates as c where c.action = 'kept');
     delete from core.crime_candidates as c where c.action = 'kept';
@@ -144,4 +144,4 @@ end
 $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
-'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A superseded crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';
+'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A superseded or rewritten crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';

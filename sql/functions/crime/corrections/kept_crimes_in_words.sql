@@ -14,8 +14,7 @@ select format(
 from (
     select c.published_at at time zone p_time_zone as published_at from core.crime_candidates as c where c.action = 'kept'
 ) as k
-having count(*) > 0
 $$;
 
 comment on function core.kept_crimes_in_words(text) is
-'Returns a note for the import summary that says how many stored crimes were kept although they are missing from the file, and from which months. Returns null if there are none.';
+'Returns a note for the import summary that says how many stored crimes were kept although they are missing from the file, and from which months.';

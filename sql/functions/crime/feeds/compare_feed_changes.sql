@@ -71,7 +71,9 @@ begin
     if not core.follow_feed_corrections() then
         return null;
     end if;
-    perform core.supersede_retimed_crimes(v_load);
+    if core.match_edition(v_load) is not null then
+        return null;
+    end if;
     perform core.keep_missing_crimes(v_load);
     perform core.leave_out_rows(v_load);
     return v_load;

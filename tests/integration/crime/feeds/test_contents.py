@@ -197,6 +197,29 @@ def test_the_changes_of_a_feed_follow_marks_and_added_hours(db, portal, run, mon
     assert publish() == (True, 102)
 
 
+def test_a_feed_without_ids_follows_an_edition_and_stops_at_a_doubtful_one(db, portal, run):
+    portal.rows = [row | {"case_number": ""} for row in portal.rows]
+    run("cities", "add", "Town")
+    portal.rows = [
+        row | {"lon": row["lon"][:-2], "offence": row["offence"].replace("Theft", "Larceny")}
+        for row in portal.rows
+    ]
+    portal.edition += 1
+    run("feeds", "refresh")
+    assert len(db.execute(CRIMES).fetchall()) == 120
+
+    before = db.execute(WRITTEN).fetchall()
+    portal.rows = [
+        row | {"occurred": other["occurred"]}
+        for row, other in zip(portal.rows, portal.rows[::-1], strict=True)
+    ]
+    portal.rows = [row | {"lat": f"{87.407 - float(row['lat']):.6f}"} for row in portal.rows]
+    portal.edition += 1
+    assert "new edition or further crimes" in run("feeds", "refresh", code=2)
+    assert "new edition or further crimes" in run("feeds", "list")
+    assert db.execute(WRITTEN).fetchall() == before
+
+
 def test_a_table_that_restarts_with_the_year_is_imported(db, portal, run):
     run("cities", "add", "Town")
     portal.rows = [

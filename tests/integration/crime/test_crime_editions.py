@@ -1,0 +1,187 @@
+"""A file without ids replaces its earlier edition, and adds to the publisher's other files."""
+
+import random
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+import psycopg
+import pytest
+
+IMPORT = """
+select core.compare_crime_file(
+    core.begin_crime_import('Town'), 'police', '{time,lon,lat,kind}',
+    '{"time": 1, "lon": 2, "lat": 3, "category": 4}', 4326, 'a file', md5(%s), 'Africa/Accra',
+    p_keeps_piles => true
+)
+"""
+# This is the part of core.store_crime_file that decides the total. Drawing the coverage is slow.
+STORE = """
+select core.write_crimes(); delete from core.crime_candidates; delete from core.crime_staging
+"""
+KINDS = ("LARCENY", "LARCENY", "BURGLARY", "AGG ASSAULT", "ROBBERY", "SHOPLIFTING")
+MINUTE, DAY, MONTH = "%Y-%m-%d %H:%M", "%Y-%m-%d", "%Y-%m"
+JUNE = datetime(2024, 6, 1)
+WEST, SOUTH, SIZE = -76.19, 43.12, 0.024
+
+
+class Crime(NamedTuple):
+    at: datetime
+    lon: float
+    lat: float
+    kind: str
+    form: str
+
+
+def crimes(dice, count, form=MINUTE, first_day=0, days=30):
+    return [
+        Crime(
+            JUNE + timedelta(first_day + dice.randrange(days), minutes=dice.randrange(420, 1440)),
+            WEST + dice.random() * SIZE,
+            SOUTH + dice.random() * SIZE,
+            dice.choice(KINDS),
+            form,
+        )
+        for _ in range(count)
+    ]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def town(shared_database):
+    with psycopg.connect(shared_database) as db:
+        db.execute(
+            "insert into core.cities (name, time_zone, utm_srid, walkable_bounds) values ('Town',"
+            " 'Africa/Accra', 32618, st_makeenvelope(-76.2, 43.1, -76.1, 43.2, 4326))"
+        )
+        publish(db, crimes(random.Random(0), 20, first_day=-20, days=90))
+        # The partitions of these months stay, so that no test has to create them.
+        db.execute("select core.remove_crime_source(city_id, 'police') from core.cities")
+
+
+def publish(db, rows):
+    """Import the rows, and return the number of stored crimes, or else the import's question."""
+    db.execute("select")  # Begin the test's transaction, so that the block below is a savepoint.
+    try:
+        with db.transaction():
+            staging = "copy core.crime_staging (line_number, fields) from stdin"
+            with db.cursor().copy(staging) as copy:
+                for line, row in enumerate(rows, 2):
+                    copy.write_row((line, [row.at.strftime(row.form), *map(str, row[1:4])]))
+            db.execute(IMPORT, [str(rows)])
+            db.execute(STORE)
+    except psycopg.errors.InvalidParameterValue as error:
+        return error.diag.message_primary
+    return db.execute("select count(*) from core.crime_data").fetchone()[0]
+
+
+def rename(dice, rows):
+    old, new = dice.choice(KINDS), dice.choice(["AGGRAVATED ASSAULT", "THEFT", "Code 13"])
+    return [row._replace(kind=new) if row.kind == old else row for row in rows]
+
+
+def round_off(dice, rows):
+    digits = dice.randint(3, 5)
+    return [row._replace(lon=round(row.lon, digits), lat=round(row.lat, digits)) for row in rows]
+
+
+def move(dice, rows, degrees=None):
+    far = degrees or dice.choice([0.00002, 0.0002, 0.001, 0.004])
+    return [
+        row._replace(lon=row.lon + dice.uniform(-far, far), lat=row.lat + dice.uniform(-far, far))
+        for row in rows
+    ]
+
+
+def reorder(dice, rows):
+    return dice.sample(rows, len(rows))
+
+
+def refine(_, rows):
+    """Add the days to months, or the hours to days."""
+    return [row._replace(form=DAY if row.form == MONTH else MINUTE) for row in rows]
+
+
+def shift_hours(dice, rows):
+    hours = timedelta(hours=dice.choice([-5, 1, 4]))
+    return [row._replace(at=row.at + hours) for row in rows]
+
+
+def extend(dice, rows):
+    return rows + crimes(dice, dice.randint(5, 100), rows[0].form, first_day=31, days=10)
+
+
+EDITS = (rename, round_off, move, reorder, refine, shift_hours, extend)
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_an_edited_file_gives_its_own_total_or_a_question(shared_db, seed):
+    dice = random.Random(seed)
+    rows = crimes(dice, dice.choice([40, 200, 400]), dice.choice([MINUTE, MINUTE, DAY, MONTH]))
+    assert publish(shared_db, rows) == len(rows)
+    edits = dice.sample(EDITS, dice.randint(1, 4))
+    for edit in edits:
+        rows = edit(dice, rows)
+    outcome = publish(shared_db, rows)
+    may_ask = move in edits or {rename, round_off} < set(edits)
+    assert outcome == len(rows) or (may_ask and "nothing was changed" in str(outcome)), edits
+
+
+SPLITS = {
+    "kind": lambda row: row.kind,
+    "violence": lambda row: row.kind in ("ROBBERY", "AGG ASSAULT", "BURGLARY"),
+    "side": lambda row: row.lon > WEST + SIZE / 2,
+    "diagonal": lambda row: row.lon - WEST > row.lat - SOUTH,
+    "centre": lambda row: abs(complex(row.lon - WEST, row.lat - SOUTH) / SIZE - 0.5 - 0.5j) < 0.4,
+    "week": lambda row: row.at.day // 7,
+    "odd days": lambda row: row.at.day % 2,
+    "shift": lambda row: row.form == MINUTE and row.at.hour < 15,
+}
+
+
+@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("split", SPLITS)
+def test_the_parts_of_a_file_add_up_and_are_replaced_one_by_one(shared_db, split, seed):
+    dice, parts = random.Random(f"{split} {seed}"), {}
+    for row in (rows := crimes(dice, 300, (MINUTE, DAY)[seed % 2])):
+        parts.setdefault(SPLITS[split](row), []).append(row)
+    files = reorder(dice, list(parts.values()))
+    assert [publish(shared_db, file) for file in files][-1] == len(rows)
+    assert publish(shared_db, round_off(dice, max(files, key=len))) == len(rows)
+
+
+@pytest.mark.parametrize("form", [MINUTE, DAY])
+@pytest.mark.parametrize("order", ["at", "kind", "lon"])
+def test_a_cut_off_edition_removes_no_crime(shared_db, order, form):
+    dice = random.Random(order)
+    rows = sorted(crimes(dice, 200, form), key=lambda row: getattr(row, order))
+    publish(shared_db, rows)
+    assert publish(shared_db, rows[:130]) == 200
+    assert publish(shared_db, round_off(dice, rows[:110])) == 200
+
+
+def test_a_renamed_and_rounded_edition_withdraws_and_adds_crimes(shared_db):
+    dice = random.Random(7)
+    publish(shared_db, rows := sorted(crimes(dice, 200)))
+    rows = [*rows[:80], *rows[82:], *crimes(dice, 9)]
+    assert publish(shared_db, round_off(dice, rename(dice, rows))) == 207
+
+
+@pytest.mark.parametrize("form", [MINUTE, DAY, MONTH])
+def test_late_reports_are_added(shared_db, form):
+    dice = random.Random(form)
+    publish(shared_db, crimes(dice, 600, form))
+    totals = [publish(shared_db, crimes(dice, count, form)) for count in (1, 12, 100)]
+    assert totals == [601, 613, 713]
+
+
+@pytest.mark.parametrize("is_other_kind", [False, True])
+def test_a_file_that_could_be_either_changes_nothing(shared_db, is_other_kind):
+    dice = random.Random(1)
+    publish(shared_db, rows := crimes(dice, 200, DAY))
+    later = (
+        [row._replace(kind="ARSON") for row in rows] if is_other_kind else move(dice, rows, 0.004)
+    )
+    question = publish(shared_db, later)
+    assert "has 200 crimes for days on which police has 200" in question
+    assert "--source" in question
+    assert "remove-source" in question
+    assert publish(shared_db, rows) == 200
