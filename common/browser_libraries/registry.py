@@ -7,6 +7,7 @@ import ssl
 import time
 from base64 import b64decode, b64encode
 from collections.abc import Mapping
+from copy import deepcopy
 from http.client import HTTPException
 from pathlib import Path
 from urllib.error import HTTPError, URLError
@@ -18,6 +19,8 @@ from common.system.paths import HOME
 _DEFAULT = "https://registry.npmjs.org/"
 _SILENCE_S = 20.0
 _DEADLINE_S = 300.0
+_PAUSES_S = (1.0, 3.0)
+"""The pause before each further attempt."""
 _MAX_BYTES = 100 * 2**20
 
 
@@ -34,7 +37,7 @@ def download(package: str, version: str) -> bytes:
     try:
         request = _request(f"{registry.rstrip('/')}/{package}/-/{name}-{version}.tgz", config)
         host = request.host
-        return _receive(_opener(config), request)
+        return _receive_patiently(config, request)
     except HTTPError as error:
         error.close()
         raise DownloadError(f"{host} answered with status {error.code}") from None
@@ -103,7 +106,7 @@ def _basic(login: str) -> str:
     return f"Basic {b64encode(login.encode()).decode()}"
 
 
-def _opener(config: Mapping[str, str]) -> OpenerDirector:
+def _opener(config: Mapping[str, str], host: str) -> OpenerDirector:
     context = ssl.create_default_context()
     # Behind a proxy that inspects TLS, a machine without Node.js may have told only pip about it.
     for file in (config.get("cafile"), *map(os.environ.get, ("NODE_EXTRA_CA_CERTS", "PIP_CERT"))):
@@ -112,7 +115,26 @@ def _opener(config: Mapping[str, str]) -> OpenerDirector:
     proxy = config.get("https-proxy") or config.get("proxy") or ""
     # With None, the handler uses the environment's proxies.
     proxies = {"http": proxy, "https": proxy} if "://" in proxy else None
+    direct = (name.strip(" *.").lower() for name in config.get("noproxy", "").split(","))
+    if config.get("noproxy") == "*" or any(f".{host}".endswith(f".{name}") for name in direct):
+        proxies = {}
     return build_opener(HTTPSHandler(context=context), ProxyHandler(proxies))
+
+
+def _receive_patiently(config: Mapping[str, str], request: Request) -> bytes:
+    """Try three times, unless the registry's answer shows that it would refuse again."""
+    opener = _opener(config, urlsplit(request.full_url).hostname or "")
+    for pause in _PAUSES_S:
+        try:
+            return _receive(opener, deepcopy(request))  # A proxy's handler changes the request.
+        except HTTPError as error:
+            if error.code < 500 and error.code not in (408, 429):
+                raise
+            error.close()
+        except (OSError, HTTPException):
+            pass
+        time.sleep(pause)
+    return _receive(opener, request)
 
 
 def _receive(opener: OpenerDirector, request: Request) -> bytes:

@@ -23,6 +23,9 @@ class Registry:
     logins: dict[str, str | None] = field(default_factory=dict)
     """The Authorization header of each path that was requested."""
 
+    hiccups: list[tuple] = field(default_factory=list)
+    """Responses that the next requests get instead of their own."""
+
     def publish(self, version: str, vendor: Path) -> None:
         """Offer every library in this version, and lock it. Each file contains the version."""
         packages = {}
@@ -47,7 +50,8 @@ def npm_registry() -> Iterator[Registry]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             registry.logins[self.path] = self.headers["Authorization"]
-            respond(self, *registry.responses.get(self.path, (404,)))
+            usual = registry.responses.get(self.path, (404,))
+            respond(self, *(registry.hiccups.pop(0) if registry.hiccups else usual))
 
     with serve_http(Handler) as url:
         registry.url = f"{url}/npm/"

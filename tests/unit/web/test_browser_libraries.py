@@ -26,6 +26,7 @@ def registry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Regist
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("NPM_CONFIG_GLOBALCONFIG", str(tmp_path / "global"))
     monkeypatch.setattr(client, "HOME", tmp_path / "project")
+    monkeypatch.setattr(client, "_PAUSES_S", [0 for _ in client._PAUSES_S])
     with npm_registry() as registry:
         (tmp_path / "global").write_text(f"registry={registry.url}")
         registry.publish("1.0.0", tmp_path)
@@ -113,6 +114,37 @@ def test_a_silent_or_mistyped_registry_is_reported_without_its_password(
         assert not fetch(tmp_path)
     assert cause in problems(tmp_path)[0]
     assert "secret" not in str(problems(tmp_path))
+
+
+@pytest.mark.parametrize(
+    ("hiccups", "arrives"),
+    [
+        ([(503,), (429,)], True),
+        ([(200, b"half", {"Content-Length": 8})], True),
+        ([(503,)] * 3, False),
+        ([(401,)], False),
+    ],
+)
+def test_a_download_is_tried_three_times_unless_it_is_refused(
+    registry: Registry, tmp_path: Path, hiccups: list, arrives: bool
+) -> None:
+    fetch(tmp_path)
+    (tmp_path / SCRIPT).unlink()
+    registry.hiccups = list(hiccups)
+    assert fetch(tmp_path) == arrives
+
+
+@pytest.mark.parametrize(
+    ("noproxy", "is_direct"),
+    [("example.org, localhost", True), (".localhost", True), ("*", True), ("host", False)],
+)
+def test_a_mirror_in_noproxy_is_asked_directly(
+    registry: Registry, tmp_path: Path, noproxy: str, is_direct: bool
+) -> None:
+    with npm_registry() as proxy:
+        mirror = registry.url.replace("127.0.0.1", "localhost")
+        (tmp_path / ".npmrc").write_text(f"registry={mirror}\nproxy={proxy.url}\nnoproxy={noproxy}")
+        assert (fetch(tmp_path), not proxy.logins) == (is_direct, is_direct)
 
 
 def test_the_users_file_overrides_the_machines(registry: Registry, tmp_path: Path) -> None:
