@@ -1,6 +1,7 @@
 # `make help` lists the targets.
 SHELL := /bin/bash
-PYTHON ?= /usr/bin/python3
+# Prefer the system's Python. The recipe's shell decides, because an earlier line may have installed it.
+PYTHON ?= $$(/usr/bin/python3 -c 'import ensurepip, tomllib' 2>/dev/null && echo /usr/bin/python3 || echo python3)
 VENV := .venv
 BIN := $(VENV)/bin
 BENCH := .venv-bench
@@ -8,7 +9,7 @@ DOCS := .venv-docs
 SITE := build/manual/sources.sha256
 # A test run starts hundreds of Python processes, so let them cache their bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-INSTALL := pip install --quiet --disable-pip-version-check
+INSTALL := python deploy/local/install.py
 # A public server installs only requirements/serving.lock.
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
@@ -21,9 +22,10 @@ help: ## list the targets
 up: ## install and start the platform, load a city and request a route (OSM=file CRIME=file CITY=name; PUBLIC=https://domain OPTIONS=...)
 	@deploy/local/packages.sh $(if $(SERVER),server,run)
 	@$(MAKE) -s $(PRODUCT)
-	@$(if $(SERVER),,$(MAKE) -s $(SITE) || echo "saferoute: /manual/ has no search until 'make docs' succeeds.")
 	@$(BIN)/saferoute stack up $(if $(OSM),--osm "$(OSM)") $(if $(CRIME),--crime "$(CRIME)") $(if $(CITY),--city "$(CITY)") \
 		$(if $(PUBLIC),--public "$(PUBLIC)") $(OPTIONS)
+	@# /manual/ has plain pages until its site is built, so nobody has to wait for that.
+	@$(if $(SERVER),,mkdir -p build; nohup nice $(MAKE) -s $(SITE) </dev/null >build/manual.log 2>&1 &)
 
 down: $(PRODUCT) ## stop the platform and keep its data
 	@$(BIN)/saferoute stack down
@@ -56,6 +58,8 @@ venv: $(VENV)/.installed ## create .venv with the pinned development packages
 # Three levels of installation: a serving host, the whole platform, and development.
 $(VENV)/.serving: requirements/serving.lock
 $(VENV)/.runtime: requirements/runtime.lock
+# A serving host gets no package that it does not need, not even a faster installer.
+$(VENV)/.serving: INSTALL := pip install --quiet --disable-pip-version-check
 # An older clone has saferoute_client/__pycache__ at the top level, which would shadow the client.
 $(VENV)/.serving $(VENV)/.runtime: pyproject.toml
 	@rm -rf saferoute_client/__pycache__ && rmdir saferoute_client 2>/dev/null || true
@@ -100,11 +104,13 @@ clients: venv ## regenerate the clients' types from OpenAPI, and the console's c
 	npm ci --no-audit --no-fund --loglevel error
 	npm run --silent bundle -- --outfile=web/console/client.js
 
-docs: $(DOCS)/.installed ## build the manual's site into build/manual, which the platform serves at /manual/
-	@$(DOCS)/bin/python -m web.manual.build
+# The lock waits for a build that `make up` has started in the background.
+docs: ## build the manual's site into build/manual, which the platform serves at /manual/
+	@mkdir -p build
+	@flock build/manual.lock sh -c '$(MAKE) -s $(DOCS)/.installed && $(DOCS)/bin/python -m web.manual.build'
 
 # `make up` and the tests build the site only if a page has changed.
-$(SITE): $(DOCS)/.installed common/manual.py $(shell find docs/*) \
+$(SITE): requirements/docs.lock common/manual.py $(shell find docs/*) \
 		$(wildcard *.md */README.md bench/*/README.md bench/*/*.png web/manual/*.* web/manual/theme/*)
 	@$(MAKE) -s docs
 

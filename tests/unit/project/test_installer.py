@@ -1,0 +1,77 @@
+"""deploy/local/install.py installs from wherever pip would, with real uv and pip."""
+
+import os
+import subprocess
+import sys
+from hashlib import sha256
+from http.server import BaseHTTPRequestHandler
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+
+from common.system.paths import REPOSITORY
+from tests.support.http_server import respond, serve_http
+
+pytest.importorskip("uv", reason="pip has installed this environment")
+WHEEL = "made_up-1-py3-none-any.whl"
+
+
+def wheel():
+    buffer = BytesIO()
+    with ZipFile(buffer, "w") as archive:
+        archive.writestr("made_up.py", "")
+        archive.writestr("made_up-1.dist-info/RECORD", "")
+        metadata = "Metadata-Version: 2.1\nName: made-up\nVersion: 1\n"
+        archive.writestr("made_up-1.dist-info/METADATA", metadata)
+        description = "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
+        archive.writestr("made_up-1.dist-info/WHEEL", description)
+    return buffer.getvalue()
+
+
+@pytest.fixture
+def install(tmp_path):
+    """Yield a function that installs from a mirror, which only pip's settings name."""
+    content = wheel()
+
+    class Mirror(BaseHTTPRequestHandler):
+        def do_HEAD(self):
+            respond(self, 200)
+
+        def do_GET(self):
+            if self.path.endswith(".whl"):
+                respond(self, 200, content)
+            else:
+                page = f'<!doctype html><a href="{WHEEL}">{WHEEL}</a>'.encode()
+                respond(self, 200, page, {"Content-Type": "text/html"})
+
+    def run(settings, digest=None):
+        (tmp_path / WHEEL).write_bytes(content)
+        (tmp_path / "pip.conf").write_text(settings.format(url=url, folder=tmp_path))
+        digest = digest or sha256(content).hexdigest()
+        (tmp_path / "lock").write_text(f"made-up==1 --hash=sha256:{digest}")
+        script = REPOSITORY / "deploy/local/install.py"
+        command = [sys.executable, script, "-r", "lock", "--target", "site"]
+        variables = {"PATH": os.environ["PATH"], "HOME": tmp_path, "PIP_CONFIG_FILE": "pip.conf"}
+        subprocess.run(command, cwd=tmp_path, env=variables, check=False)
+        record = tmp_path / "site/made_up-1.dist-info/INSTALLER"
+        return record.read_text().strip() if record.exists() else None
+
+    with serve_http(Mirror) as url:
+        yield run
+
+
+@pytest.mark.parametrize(
+    ("settings", "installer"),
+    [
+        ("[global]\nindex-url = {url}/simple", "uv"),
+        ("[install]\nindex-url = http://mirror.invalid/simple\nproxy = {url}", "uv"),
+        ("[global]\nno-index = true\nfind-links = {folder}", "pip"),
+    ],
+)
+def test_the_packages_come_from_where_pip_would_get_them(install, settings, installer):
+    assert install(settings) == installer
+
+
+def test_a_file_without_the_locked_hash_is_not_installed(install):
+    assert install("[global]\nindex-url = {url}/simple", "0" * 64) is None
