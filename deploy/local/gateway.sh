@@ -9,4 +9,5 @@ for process in /proc/[0-9]*; do
 done
 # nginx gets a session of its own, because Linux may share the CPU between sessions. setsid(1) would fork here, since
 # supervisord has made this process the leader of a group.
+command -v perl >/dev/null || exec "$@"
 exec perl -MPOSIX -e 'setpgrp 0, getpgrp getppid; setsid; exec @ARGV or die "$ARGV[0]: $!\n"' -- "$@"

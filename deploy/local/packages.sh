@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # packages.sh python|run|server|ha|test|test-servers|chaos|bench|clock: installs the missing Debian packages for .venv,
 # `make up`, a public server, `make ha-up`, `make test`, `make test-servers`, `make chaos`, `make bench` or
-# tests/clock/run_at.sh. It lists them first, and prints nothing if none are missing. Without root or sudo, it lists
-# them and exits with code 2.
+# tests/clock/run_at.sh. It lists them first, and prints nothing if none are missing. Without apt or root, a trial uses
+# the programs that are there. If something is missing and cannot be installed, it lists all of that and exits with 2.
 set -euo pipefail
 
 readonly minimum=15
@@ -92,6 +92,27 @@ missing() {
     done
 }
 
+# Print what a trial lacks if it uses the programs on PATH. ops/servers/postgres.py finds PostgreSQL in the same way.
+missing_programs() {
+    local python name
+    for python in ${PYTHON:-/usr/bin/python3 python3} ""; do
+        "$python" -c 'import ensurepip, tomllib' 2>/dev/null && break
+    done
+    [ -n "$python" ] || echo "Python 3.11 or newer with venv"
+    [ "$1" = run ] || return 0
+    for name in redis-server redis-cli nginx setpriv; do
+        PATH=$PATH:/usr/sbin command -v "$name" >/dev/null || echo "$name"
+    done
+    [[ $(missing run "${major:-NN}") == *postgresql-* ]] || return 0
+    name=$(pg_config --version 2>/dev/null | sed -nE 's/^PostgreSQL ([0-9]+).*/\1/p') || true
+    if [ "${name:-0}" -lt "$minimum" ] || [ ! -x "$(pg_config --bindir)/initdb" ]; then
+        echo "a PostgreSQL server $minimum or newer with pg_config"
+    fi
+    for name in postgis pgrouting pg_partman pg_trgm pg_stat_statements; do
+        [ -e "$(pg_config --sharedir 2>/dev/null)/extension/$name.control" ] || echo "the extension $name"
+    done
+}
+
 as_root() {
     if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
@@ -133,9 +154,6 @@ add() {
     local -a packages=("$@") services=()
     local package
     temporary=()
-    if [ "$(id -u)" != 0 ] && ! command -v sudo >/dev/null; then
-        fail "Cannot install packages without root or sudo. Ask an administrator to install: ${packages[*]}"
-    fi
     echo "saferoute: Installing with apt-get: ${packages[*]}"
     trap '[ ${#temporary[@]} = 0 ] || as_root rm -f "${temporary[@]}"' EXIT
     case " ${packages[*]} " in *" postgresql-$major "*) without_main_cluster ;; esac
@@ -145,25 +163,36 @@ add() {
     [ ${#services[@]} = 0 ] || without_services "${services[@]}"
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install --yes --quiet --no-install-recommends \
         -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "${packages[@]}" \
-        || fail "apt-get failed with the error above while installing: ${packages[*]}"
+        || fail "apt-get failed with the error above while installing: ${packages[*]}.${programs:+$advice}"
     for package in "${services[@]}"; do as_root update-rc.d "${package/etcd-server/etcd}" disable; done
 }
 
 target=${1:?Name a set of packages: python, run, server, ha, test, test-servers, chaos, bench or clock}
 remove_leftovers
-command -v apt-get >/dev/null || fail "This system has no apt-get. Install the programs listed in docs/how-to/run-it-on-one-machine.md yourself."
 
 major=$(postgresql_major)
-mapfile -t needed < <(missing "$target" "${major:-NN}")
-[ ${#needed[@]} -gt 0 ] || exit 0
+lacking=$(missing "$target" "${major:-NN}")
+[ -n "$lacking" ] || exit 0
+
+if [ "$target" = python ] || [ "$target" = run ]; then
+    programs=$(missing_programs "$target")
+    advice=" A trial can also use programs on PATH, but lacks: ${programs//$'\n'/, }."
+    advice+=" See docs/how-to/run-it-on-one-machine.md, which also has a container for a Mac or Windows."
+    # With all programs there, do not ask for a password that the user may not have.
+    if [ -z "$programs" ] && ! { command -v apt-get && { [ "$(id -u)" = 0 ] || sudo -n true; }; } &>/dev/null; then
+        exit 0
+    fi
+fi
+command -v apt-get >/dev/null || fail "Cannot install packages without apt-get.${advice:- Use Debian 12 or 13 for this.}"
+if [ "$(id -u)" != 0 ] && ! command -v sudo >/dev/null; then
+    fail "Cannot install packages without root or sudo. Ask an administrator to install: ${lacking//$'\n'/ }.${advice:-}"
+fi
 
 # The package lists may be absent or old on a fresh machine.
-if [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; then
-    as_root apt-get update --quiet -o DPkg::Lock::Timeout=300 \
-        || echo "saferoute: apt-get update failed. Continuing with the existing package lists." >&2
-    major=$(postgresql_major)
-    mapfile -t needed < <(missing "$target" "${major:-NN}")
-fi
+as_root apt-get update --quiet -o DPkg::Lock::Timeout=300 \
+    || echo "saferoute: apt-get update failed. Continuing with the existing package lists." >&2
+major=$(postgresql_major)
+mapfile -t needed < <(missing "$target" "${major:-NN}")
 if [ "$target" != python ] && [ "${major:-0}" -lt "$minimum" ]; then
     fail "PostgreSQL $minimum or newer is needed, but apt offers ${major:+PostgreSQL }${major:-none}. Add the repository apt.postgresql.org."
 fi

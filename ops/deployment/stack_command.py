@@ -41,7 +41,7 @@ from ops.deployment.local.profile import Profile, find_profile
 from ops.loading import first_route
 from ops.loading.first_route import City
 from ops.servers.processes import PLAYGROUND
-from ops.shared import console, settings_file
+from ops.shared import console, public_address, settings_file
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 from ops.shared.trial import is_reached_by_others
@@ -53,6 +53,7 @@ app = typer.Typer(
 _progress = Console(stderr=True, highlight=False, soft_wrap=True)
 _ACCESS_LOGS = 14
 """Days for which a public server keeps its access log."""
+_NO_BACKUPS = "This trial makes no backups, because pgBackRest is not installed."
 Restart = Annotated[
     bool | None,
     typer.Option(
@@ -332,7 +333,8 @@ def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> Cit
         databases.wait_for_replay(profile)
         if city:
             route_engine.wait_for_streets(profile)
-        backups.make_first(profile)
+        if profile.makes_backups:
+            backups.make_first(profile)
     return city
 
 
@@ -351,15 +353,18 @@ def _may_restart_service(restart: bool | None) -> bool:
 
 
 def _report(profile: Profile, city: City | None) -> None:
-    stack_status.show(profile)
     typer.echo(health.summary())
-    typer.echo(backup_health.summary())
+    typer.echo(backup_health.summary() if profile.makes_backups else _NO_BACKUPS)
+    if sentence := public_address.warning(("127.0.0.1", profile.primary.server.port)):
+        typer.echo(sentence)
     url = settings().public_url or profile.url
     if city:
         try:
             first_route.show(url, *first_route.ask(profile.url, settings().owner_conninfo, city))
         except (OperatorError, psycopg.Error) as error:
             typer.echo(f"\nThe platform is up, but the sample walk failed: {error}")
+    for problem in browser_libraries.problems():
+        typer.echo(f"Warning: {problem}. To try the download again, repeat this command.")
     if port := profile.ports.get(PLAYGROUND):
         typer.echo(f"Open http://127.0.0.1:{port} to play a walk.")
     else:

@@ -9,7 +9,8 @@ import os
 import re
 import shutil
 import subprocess
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -17,6 +18,8 @@ from ops.servers import private, programs, templates
 from ops.shared.errors import OperatorError
 
 MINIMUM_VERSION = 15
+_DEBIAN = Path("/usr/lib/postgresql")
+_EXTENSIONS = ("postgis", "pgrouting", "pg_partman")
 SYSTEM_STATE = Path("/var/lib/saferoute")
 """The fallback location for the servers' data. It is used if the user `postgres` cannot enter the
 local installation's folder.
@@ -86,34 +89,47 @@ def _postgres_reaches(folder: Path) -> bool:
     return check.returncode == 0
 
 
+def _installed() -> Iterator[tuple[int, Path]]:
+    """Yield the major version and bin folder of each installed server, the preferred one first.
+
+    That is Debian's newest if it has our extensions, and otherwise the one that `pg_config` names.
+    """
+    folders = (path.parent for path in _DEBIAN.glob("[1-9][0-9]/bin/initdb"))
+    debian = sorted(((int(path.parent.name), path) for path in folders), reverse=True)
+    extensions = Path(f"/usr/share/postgresql/{debian[0][0] if debian else 0}/extension")
+    if all((extensions / f"{name}.control").exists() for name in _EXTENSIONS):
+        yield from debian
+    with suppress(OSError, OperatorError):
+        said = programs.run(["pg_config", "--bindir", "--version"], "pg_config failed")
+        folder, version = said.splitlines()
+        if Path(folder, "initdb").exists() and not Path(folder).is_relative_to(_DEBIAN):
+            yield int(re.findall(r"\d+", version)[0]), Path(folder)
+    yield from debian
+
+
 def bin_directory() -> Path:
-    """Return the bin folder of the newest installed PostgreSQL (15 or later)."""
-    found = [
-        (int(path.parent.name), path)
-        for path in Path("/usr/lib/postgresql").glob("*/bin")
-        if path.parent.name.isdigit() and (path / "initdb").exists()
-    ]
-    usable = [path for version, path in sorted(found) if version >= MINIMUM_VERSION]
-    if not usable:
-        raise OperatorError(
-            f"PostgreSQL {MINIMUM_VERSION} or newer is not installed. Run "
-            "`deploy/local/packages.sh run` to install it."
-        )
-    return usable[-1]
+    """Return the bin folder of the PostgreSQL (15 or later) that makes new databases."""
+    for version, path in _installed():
+        if version >= MINIMUM_VERSION:
+            return path
+    raise OperatorError(
+        f"PostgreSQL {MINIMUM_VERSION} or newer is not installed. Run "
+        "`deploy/local/packages.sh run` to install it."
+    )
 
 
 def bin_directory_of(data: Path) -> Path:
     """Return the bin folder of the version that made a data folder, or the newest for a new one."""
     if not (data / "PG_VERSION").exists():
         return bin_directory()
-    version = (data / "PG_VERSION").read_text().strip()
-    path = Path("/usr/lib/postgresql", version, "bin")
-    if not (path / "postgres").exists():
-        raise OperatorError(
-            f"The database was created by PostgreSQL {version}, which is no longer installed. "
-            "Install that version."
-        )
-    return path
+    wanted = (data / "PG_VERSION").read_text().strip()
+    for version, path in _installed():
+        if str(version) == wanted:
+            return path
+    raise OperatorError(
+        f"The database was created by PostgreSQL {wanted}, which is no longer installed. "
+        "Install that version, or put its pg_config on PATH."
+    )
 
 
 def run(program: str, *arguments: str | Path, env: Mapping[str, str] | None = None) -> str:

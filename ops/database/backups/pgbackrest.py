@@ -297,7 +297,8 @@ def open_repository() -> Repository:
     if values.backup_config is None:
         raise OperatorError(
             "no backups are set up here: set SAFEROUTE_BACKUP_CONFIG to pgBackRest's "
-            "configuration file. On a single machine, `saferoute stack up` does that"
+            "configuration file. On a single machine, install pgBackRest and run `saferoute "
+            "stack up`"
         )
     variables = {"PGHOST": own_address(values)}
     if values.admin_password is not None:

@@ -146,6 +146,10 @@ def backups(values: Settings) -> Verdicts:
             ((state, says),) = connection.execute("select state, says from ops.backups")
         yield _LEVELS.get(state, "warning"), says
         return
+    if values.backup_config is None and own_profile():
+        text = "this trial makes no backups: install pgBackRest, and run `saferoute stack up`"
+        yield "problem", text, FOR_GOING_LIVE
+        return
     health = backup_health.read(pgbackrest.open_repository())
     level: Level = "problem" if health.state == "red" else "warning"
     yield from ((level, sentence) for sentence in health.problems)

@@ -32,6 +32,8 @@ def try_destination(profile: Profile, ssh_key: Path | None, *, restores: bool) -
     that we are about to restore from them.
     """
     destination = profile.destination
+    if not profile.makes_backups:
+        return
     if profile.remembered("destination") == _digest(profile) and not ssh_key and not restores:
         return
     if destination.path is None:  # The repository is on this disk, and may hold earlier backups.
@@ -57,7 +59,7 @@ def refuse_to_start_empty(profile: Profile) -> None:
     Starting would create an empty database, when the operator should restore the lost one.
     """
     primary = profile.primary.server
-    if primary.exists:
+    if primary.exists or not profile.makes_backups:
         return
     archiving.configure(profile.servers, primary, profile.destination)
     if pgbackrest.open_repository().has_backups():
@@ -73,7 +75,7 @@ def prepare(profile: Profile) -> None:
     with psycopg.connect(primary) as connection:
         query = "select system_identifier, version() from pg_control_system()"
         wanted = f"{connection.execute(query).fetchone()} {profile.destination.url}"
-    if profile.remembered("backups") == wanted:
+    if profile.remembered("backups") == wanted or not profile.makes_backups:
         return
     with step("Preparing the backup repository"):
         pgbackrest.open_repository().prepare()

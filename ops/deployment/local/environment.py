@@ -3,6 +3,7 @@
 import os
 import re
 import secrets
+import shutil
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -10,7 +11,7 @@ import typer
 from dotenv import dotenv_values
 
 from common.settings import settings
-from ops.database.backups import archiving
+from ops.database.backups import archiving, destination
 from ops.database.backups.pgbackrest import Repository
 from ops.deployment.local import public, scaling
 from ops.servers import postgres as cluster
@@ -156,7 +157,9 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
     config = archiving.configuration(Path(wanted["SAFEROUTE_SERVERS"]))
     if _PASSPHRASE not in known and config.exists():  # A new one would not open the backups.
         wanted[_PASSPHRASE] = Repository(config).passphrase or wanted[_PASSPHRASE]
-    return {"SAFEROUTE_BACKUP_CONFIG": str(config), **wanted}
+    if is_public or destination.SETTING in known or shutil.which("pgbackrest"):
+        return {"SAFEROUTE_BACKUP_CONFIG": str(config), **wanted}
+    return wanted
 
 
 def _is_without_gateway(known: Mapping[str, str]) -> bool:

@@ -21,7 +21,8 @@ def check_secrets(profile: Profile) -> None:
                 f"SAFEROUTE_{name.upper()} must not contain spaces, quotes or backslashes. Choose "
                 "another password."
             )
-    archiving.check_passphrase(profile.servers, profile.primary.server, profile.destination)
+    if profile.makes_backups:
+        archiving.check_passphrase(profile.servers, profile.primary.server, profile.destination)
     _primary_answers(profile)
 
 

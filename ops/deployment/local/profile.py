@@ -59,6 +59,11 @@ class Profile:
         return Supervisor(self.folder)
 
     @property
+    def makes_backups(self) -> bool:
+        """Whether backups are set up. Only a trial on a machine without pgBackRest has none."""
+        return settings().backup_config is not None
+
+    @property
     def url(self) -> str:
         """The address at which programs of this machine reach the gateway."""
         return f"http://127.0.0.1:{self._gateway_port}"
@@ -269,7 +274,7 @@ def _names(values: Settings) -> list[str]:
 def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
     known = environment.read(folder / "saferoute.env")
     site, is_small = public.read(known), len(values.redis_nodes) == 1
-    options = archiving.options(archiving.configuration(servers))
+    options = archiving.options(archiving.configuration(servers)) if values.backup_config else {}
     is_shared = values.analyst_host in values.hosts
     machine = sizing.this_machine(servers)
     is_server = site is not None or is_reached_by_others(values.public_url)

@@ -17,6 +17,7 @@ SCRIPT = REPOSITORY / "deploy" / "local" / "packages.sh"
 PYTHON = ["python3", "python3-venv"]
 SERVICES = ["redis-server", "nginx"]
 OTHERS = ("faketime", "pgbackrest", *SERVICES)
+EXTENSIONS = ("postgis", "pgrouting", "pg_partman", "pg_trgm", "pg_stat_statements")
 POLICY = Path("/usr/sbin/policy-rc.d")
 
 
@@ -42,6 +43,15 @@ class Machine:
         path = self.bin / name
         path.write_text(f"#!/bin/bash\n{line}\n")
         path.chmod(path.stat().st_mode | stat.S_IXUSR)
+
+    def bring(self, *programs: str, extensions: tuple[str, ...] = ()) -> None:
+        """Put programs on PATH that apt knows nothing of, with a PostgreSQL 18."""
+        for name in (*programs, "initdb", "python3"):
+            self._program(name, "true")
+        (self.bin / "extension").mkdir()
+        for name in extensions:
+            (self.bin / "extension" / f"{name}.control").touch()
+        self._program("pg_config", f"[ $1 = --version ] && echo PostgreSQL 18.6 || echo {self.bin}")
 
     def add(self, target: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
@@ -112,6 +122,26 @@ def test_without_root_or_sudo_the_missing_packages_are_listed(tmp_path) -> None:
     assert result.returncode == 2
     assert " ".join(server(15)) in result.stderr
     assert len(result.stderr.splitlines()) == 1
+
+
+@pytest.mark.parametrize("lacks", ["apt-get", "sudo", "the right to use sudo"])
+def test_without_apt_or_root_a_trial_uses_the_programs_that_are_there(tmp_path, lacks) -> None:
+    machine = Machine(tmp_path, 15, [])
+    machine.bring("redis-server", "redis-cli", "nginx", "setpriv", extensions=EXTENSIONS)
+    machine._program("sudo", "exit 1")
+    (machine.bin / lacks).unlink(missing_ok=True)
+    result = machine.add("run")
+    assert (result.returncode, result.stdout, result.stderr) == (0, "", "")
+    assert machine.add("server").returncode != 0
+
+
+def test_without_apt_all_that_is_missing_is_named_at_once(tmp_path) -> None:
+    machine = Machine(tmp_path, 15, [])
+    machine.bring("nginx", "redis-cli", "setpriv", extensions=EXTENSIONS[2:])
+    (machine.bin / "apt-get").unlink()
+    result = machine.add("run")
+    assert result.returncode == 2
+    assert "lacks: redis-server, the extension postgis, the extension pgrouting." in result.stderr
 
 
 def test_a_postgresql_that_is_too_old_is_refused_before_anything_is_added(tmp_path) -> None:
