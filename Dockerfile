@@ -13,12 +13,14 @@ RUN bash /tmp/packages.sh run \
 WORKDIR /opt/saferoute
 # Behind a proxy that inspects TLS: the path of its certificate during the build.
 ARG PIP_CERT=/etc/ssl/certs/ca-certificates.crt
-COPY requirements/serving.lock requirements/
-RUN python3 -m venv .venv && .venv/bin/pip install --quiet --no-cache-dir -r requirements/serving.lock
+COPY requirements/runtime.lock requirements/
+RUN python3 -m venv .venv && .venv/bin/pip install --quiet --no-cache-dir -r requirements/runtime.lock
 COPY . .
-# The next step also downloads the browser libraries, by default from npm's own registry.
+# The browser libraries come from npm's own registry by default. A failed download must fail the build, because the
+# layer would be cached, and user 990 cannot add them later.
 ARG NPM_CONFIG_REGISTRY
 RUN .venv/bin/pip install --quiet --no-cache-dir --no-deps --editable . \
+    && .venv/bin/python -m common.browser_libraries \
     && .venv/bin/python -m compileall -q api common ops routing worker
 
 ENV PATH=/opt/saferoute/.venv/bin:$PATH \

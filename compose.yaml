@@ -1,4 +1,4 @@
-# Try Safe Route on a Mac or on Windows: `docker compose up`, then open http://127.0.0.1:18001.
+# Try Safe Route on a Mac or on Windows: `docker compose up --build`, then open http://127.0.0.1:18001.
 # This is the local profile, with its demo city and its settings for development. It is not for the internet.
 services:
   saferoute:

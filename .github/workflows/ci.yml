@@ -32,3 +32,16 @@ jobs:
       # The runner's user owns the checkout, and the container's root reads its history.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/${{ matrix.script }}
+
+  container:
+    strategy:
+      fail-fast: false
+      matrix:
+        machine: [ubuntu-latest, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.machine }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: .ci/container
