@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Generator
+from pathlib import Path
 
 import pytest
 
@@ -61,13 +62,25 @@ FIRST = {
 _PREFIXES = tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries)
 TIERS = ("first", "second", "browser", "rest")
 """The second tier consists of the last two, which are parts of `.ci/run`."""
-_left_out: dict[str, int] = {}
+_left_out: set[str] = set()
+"""The files that have tests outside the first tier."""
 
 
 def _tiers_of(item: pytest.Item) -> tuple[str, ...]:
     if item.nodeid.startswith(_PREFIXES):
         return ("first",)
     return "second", "browser" if {"browser", "page"} & set(item.fixturenames) else "rest"
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Spare the first tier the import of the other test files, which every worker would repeat."""
+    if config.getoption("tier") != "first" or not collection_path.match("test_*.py"):
+        return None
+    name = collection_path.relative_to(config.rootpath).as_posix()
+    if any(name.startswith(prefix.partition("::")[0]) for prefix in _PREFIXES):
+        return None
+    _left_out.add(name)
+    return True
 
 
 @pytest.hookimpl(trylast=True)
@@ -78,14 +91,14 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     items[:] = [item for item in items if tier in _tiers_of(item)]
     config.hook.pytest_deselected(items=others)
     if tier == "first":
-        _left_out.update(Counter(item.nodeid.split("/")[1] for item in others).most_common())
-        getattr(config, "workeroutput", {})["left_out"] = _left_out
+        _left_out.update(item.nodeid.partition("::")[0] for item in others)
+        getattr(config, "workeroutput", {})["left_out"] = list(_left_out)
 
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: object) -> None:
-    """Take the counts from a worker, because xdist's main process collects no tests."""
-    _left_out.update(getattr(node, "workeroutput", {}).get("left_out", {}))
+    """Take the files from a worker, because xdist's main process collects no tests."""
+    _left_out.update(getattr(node, "workeroutput", {}).get("left_out", ()))
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
@@ -93,8 +106,9 @@ def pytest_sessionfinish(session: pytest.Session) -> Generator[None]:
     yield
     terminal = session.config.pluginmanager.get_plugin("terminalreporter")
     if terminal and _left_out:
-        counts = ", ".join(f"{count:,} in tests/{folder}" for folder, count in _left_out.items())
-        terminal.write_line(f"Left out {sum(_left_out.values()):,} tests: {counts}.")
+        folders = Counter(name.split("/")[1] for name in sorted(_left_out)).most_common()
+        counts = ", ".join(f"{count} in tests/{folder}" for folder, count in folders)
+        terminal.write_line(f"Left out tests of {len(_left_out)} files: {counts}.")
         terminal.write_line(
             "`make test-all` runs them too. `make test-servers` runs the tests that kill servers."
         )
