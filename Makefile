@@ -129,7 +129,7 @@ check: ## run the linters, unit tests and SQL tests (about two minutes)
 quick-tests:
 	$(BIN)/pytest tests/unit tests/sql
 
-test: ## run the unit and SQL tests, and end-to-end tests of each part, on temporary servers (PROCESSES=3)
+test: ## run most unit and SQL tests, and end-to-end tests of each part, on temporary servers (PROCESSES=3)
 test-all: ## run the whole main suite
 test-rest: ## run the tests of the main suite that `make test` leaves out
 test: TIER := --tier=first

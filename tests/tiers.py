@@ -35,7 +35,6 @@ FIRST = {
         "integration/partitions/test_maintain.py",
         "integration/partitions/test_concurrent_sessions.py",
         "integration/partitions/test_pruning.py",
-        "integration/partitions/test_retired_partitions.py",
         "integration/partitions/test_archive.py",
     ),
     "Redis Cluster": ("integration/common/test_redis.py", "contract/people/test_sessions.py"),
@@ -47,18 +46,24 @@ FIRST = {
     ),
     "cost and traffic": (
         "integration/operations/test_plan.py",
-        "integration/operations/test_plan_costs.py",
-        "integration/operations/test_plan_deployment.py",
         "integration/project/test_reference.py",
     ),
     "an SOS up to its SMS": (
         "contract/test_calls_for_help.py",
         "integration/messaging/test_deliveries.py",
     ),
-    "evenings": ("evenings/test_evenings.py::test_seeded_evenings",),
     "a walk in a browser": ("contract/pages/test_console.py::test_a_user_plans_and_shares_a_walk",),
 }
 """The first tier, by subject. Each entry is the beginning of a test's id below `tests/`."""
+SLOW = (
+    "sql/walks/sweep/test_sweep_filter.py",
+    "contract/live/test_fuzz.py",
+    "unit/operations/test_demo.py",
+    "unit/operations/test_prometheus.py",
+    "unit/project/test_installer.py",
+    "unit/web/test_browser_libraries.py",
+)
+"""The files in those folders that take too long for the first tier."""
 _PREFIXES = tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries)
 TIERS = ("first", "second", "browser", "rest")
 """The second tier consists of the last two, which are parts of `.ci/run`."""
@@ -67,7 +72,9 @@ _left_out: set[str] = set()
 
 
 def _tiers_of(item: pytest.Item) -> tuple[str, ...]:
-    if item.nodeid.startswith(_PREFIXES):
+    if item.nodeid.startswith(_PREFIXES) and not item.nodeid.removeprefix("tests/").startswith(
+        SLOW
+    ):
         return ("first",)
     return "second", "browser" if {"browser", "page"} & set(item.fixturenames) else "rest"
 

@@ -9,11 +9,11 @@ import sys
 import pytest
 
 from common.system.paths import REPOSITORY
-from tests.tiers import FIRST
+from tests.tiers import FIRST, SLOW
 
 
 def test_the_first_tier_names_no_test_that_has_been_moved_or_renamed():
-    for entry in (entry for entries in FIRST.values() for entry in entries):
+    for entry in (entry for entries in (*FIRST.values(), SLOW) for entry in entries):
         name, _, test = entry.partition("::")
         path = REPOSITORY / "tests" / name
         assert path.exists(), entry
