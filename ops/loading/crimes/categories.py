@@ -3,6 +3,8 @@
 import re
 from collections.abc import Collection, Sequence
 
+import psycopg
+
 from ops.loading.crimes import headings
 from ops.loading.crimes.samples import Column
 
@@ -12,6 +14,22 @@ _PRIORITY = re.compile(
     r"|(non.?)?emergency|normal|standard|critical|alta|media|baja)( priority)?",
     re.IGNORECASE,
 )
+_SET = r"[1-9](\.0+)?|x|y|yes|t|true"
+FLAG = re.compile(rf"{_SET}|0(\.0+)?|n|no|f|false|-|na|null|", re.IGNORECASE)
+"""Matches the values of a column that says whether a row is of one kind of crime."""
+is_set = re.compile(_SET, re.IGNORECASE).fullmatch
+_BY_SEVERITY = """
+select n.name from unnest(%(names)s::text[], %(words)s::text[]) as n (name, words)
+inner join core.crime_categories_of(%(words)s) as k on k.published_category = n.words
+inner join core.crime_categories as c using (category)
+order by c.severity desc, n.name
+"""
+
+
+def named_as_kinds(connection: psycopg.Connection, names: Collection[str]) -> list[str]:
+    """Return the headings that name a kind of crime, the most severe first."""
+    values = {"names": list(names), "words": list(map(headings.words, names))}
+    return [name for (name,) in connection.execute(_BY_SEVERITY, values)]
 
 
 def recognised(column: Column, among: Collection[str] | None = None) -> float:

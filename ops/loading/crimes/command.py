@@ -52,6 +52,7 @@ def import_crime(
             "If the hour or shift has a column of its own, add time_of_day=... "
             "Join parts with a plus: time=YEAR+MONTH+DAY,time_of_day=HOUR+MINUTE. "
             "If one column holds both coordinates, name it as lon and as lat. "
+            "If each kind has a column of 0 and 1, join them: category=Arson+Theft. "
             "If all rows are of one kind, write it as in category=all:homicide.",
         ),
     ] = None,

@@ -93,6 +93,11 @@ class Format:
         }
         return {role: place for role, place in found.items() if place is not None}
 
+    def flags(self, header: Sequence[str]) -> dict[str, int]:
+        """Return the names and positions of the columns of 0 and 1 in `category=Arson+Theft`."""
+        places = self.positions(header).items()
+        return {role[1:]: place for role, place in places if role.startswith("+")}
+
     def _names(self, header: Sequence[str]) -> dict[str, str]:
         """Return the column name for each role, splitting names such as YEAR+MONTH+DAY into parts.
 
@@ -106,6 +111,8 @@ class Format:
             parts = names.get(role, "").split("+")
             if 1 < len(parts) <= len(roles) and plain(names[role]) not in map(plain, header):
                 names.update(zip(roles, parts, strict=False))
+        if "+" in names.get("category", "") and plain(names["category"]) not in map(plain, header):
+            names |= {f"+{name}": name for name in names.pop("category").split("+")}
         return names
 
     def missing(self, header: Sequence[str]) -> list[str]:

@@ -13,7 +13,16 @@ from typing import TypeVar
 import psycopg
 
 from ops.loading.crimes import headings, positions
-from ops.loading.crimes.categories import WEAPONS, by_name, may_be_kinds, recognised, rivals
+from ops.loading.crimes.categories import (
+    FLAG,
+    WEAPONS,
+    by_name,
+    is_set,
+    may_be_kinds,
+    named_as_kinds,
+    recognised,
+    rivals,
+)
 from ops.loading.crimes.formats import (
     FOR_ALL,
     LON_LAT,
@@ -73,7 +82,7 @@ def guess(
     found = _Guess()
     _guess_time(found, columns)
     _guess_position(found, connection, columns, city_id)
-    _guess_category(found, connection, columns, file_name)
+    _guess_category(found, connection, columns, file.header, file_name)
     _guess_id(found, columns)
     if found.questions:
         names = ", ".join(name for name in file.header if name.strip())[:600]
@@ -264,7 +273,11 @@ def _guess_position(
 
 
 def _guess_category(
-    found: _Guess, connection: psycopg.Connection, columns: Sequence[Column], file_name: str
+    found: _Guess,
+    connection: psycopg.Connection,
+    columns: Sequence[Column],
+    header: Sequence[str],
+    file_name: str,
 ) -> None:
     taken = {name for names in found.roles.values() for name in (names, *names.split("+"))}
     free = [c for c in columns if c.name not in taken and not _has_dates(c) and may_be_kinds(c)]
@@ -273,10 +286,23 @@ def _guess_category(
         likely = [column for column in free if recognised(column) >= 0.8 * most]
         best = _without_duplicates(_top_ranked(likely, by_name), lambda value: value.category)
     else:
+        # The header also has the columns that are blank in the sample, as that of a rare kind is.
+        kinds = named_as_kinds(connection, {name.strip() for name in header} - taken)
+        flags = [c for c in columns if c.share(lambda value: FLAG.fullmatch(value.text)) > 0.95]
+        others = {column.name for column in columns if column not in flags}
+        joined = [name for name in kinds if name not in others]
+        rows = zip(*(column.values for column in flags if column.name in joined), strict=True)
+        flagged = sum(any(is_set(value.text) for value in row) for row in rows)
+        if len(joined) > 1 and 2 * flagged > len(columns[0].values):
+            found.roles["category"] = "+".join(joined)
+            return
         named = [
             column
             for column in free
-            if by_name(column) >= 3 and not headings.ID.search(column.words)
+            if by_name(column) >= 3
+            and not headings.ID.search(column.words)
+            and not (column.name in kinds and column.counts(0, 99))
+            and not (column in flags and len(set(column.filled)) <= 2)
         ]
         in_words = [column for column in named if column.share(lambda value: value.number) < 0.5]
         best = _top_ranked(in_words or named, by_name)

@@ -187,9 +187,9 @@ def _import(
             )
         if not request.is_counted:
             _check_needs(connection, city_id, chosen.publisher, request)
-        positions = chosen.positions(header)
-        if chosen.kind is not None:
-            header = [*header, "category of all rows"]
+        positions = {role: at for role, at in chosen.positions(header).items() if role[0] != "+"}
+        if "category" not in positions:
+            header = [*header, "category of all rows" if chosen.kind else "flagged category"]
             positions["category"] = len(header)
         with bar("Comparing"):
             overruling_zone = reading.time_zone if reading.ignores_offsets else None

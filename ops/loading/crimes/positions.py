@@ -21,6 +21,7 @@ _WEB_MERCATOR = 3857
 _METRES_PER_DEGREE = 111_000
 _SAME_PLACE_M = 30
 _TWO_NUMBERS = re.compile(r"\d[.,]\d{3,}\D+\d+[.,]\d{3,}")
+_THOUSANDS = re.compile(r"\D*[1-9]\d{0,2}[.,]\d{3}\D*")
 
 
 @dataclass(frozen=True)
@@ -93,6 +94,17 @@ def _points(x: Column, y: Column) -> dict[int, Point]:
     return {row: (a.number, b.number) for row, (a, b) in pairs if a.number and b.number}
 
 
+def _on_grid(column: Column) -> Column:
+    """Read 392,967 and 392.967 as thousands, because few places are within 1 km of an axis."""
+    values = [
+        one._replace(number=1000 * one.number)
+        if one.number and _THOUSANDS.fullmatch(one.text)
+        else one
+        for one in column.values
+    ]
+    return Column(column.name, values)
+
+
 def _named_pairs(columns: Sequence[Column]) -> list[tuple[Column, Column]]:
     """Pair each column that is named like an x coordinate with the y column whose name is the most
     similar.
@@ -161,7 +173,7 @@ def _projected(
     """Try the projected coordinate systems that cover the city, and return the candidates that put
     the points in the city.
     """
-    pairs = [(x, y) for x, y in _named_pairs(columns) if _points(x, y)]
+    pairs = [(_on_grid(x), _on_grid(y)) for x, y in _named_pairs(columns) if _points(x, y)]
     if not pairs:
         return []
     try:

@@ -7,10 +7,9 @@ from functools import partial
 import psycopg
 
 from ops.loading.crimes import files as crime_files
-from ops.loading.crimes.formats import (
-    Format,
-    choose,
-)
+from ops.loading.crimes import headings
+from ops.loading.crimes.categories import FLAG, is_set, named_as_kinds
+from ops.loading.crimes.formats import FileError, Format, choose
 from ops.loading.crimes.layers import Source
 from ops.loading.crimes.text import Decoding
 from ops.loading.importing import importing
@@ -34,12 +33,29 @@ def stage(
         _, header = next(rows)
         chosen = choose(formats, header)
         added = [] if chosen.kind is None else [chosen.kind]
+        if flags := chosen.flags(header):
+            flags = {name: flags[name] for name in (*named_as_kinds(connection, flags), *flags)}
         with connection.cursor() as cursor, cursor.copy(COPY) as copy:
             for count, (line_number, fields) in enumerate(rows):
+                if flags:
+                    whole = flags if len(fields) == len(header) else {}
+                    added = [_flagged_kind(fields, whole, f"line {line_number} of {path.name}")]
                 copy.write_row((line_number, array_literal(fields + added)))
                 if count % 1000 == 0:
                     bars.update(reading, completed=stream.tell())
     return header, chosen
+
+
+def _flagged_kind(fields: list[str], flags: dict[str, int], where: str) -> str:
+    """Return the first of `flags` that is set in a row, in plain words."""
+    values = {name: fields[place - 1].strip() for name, place in flags.items()}
+    for name, value in values.items():
+        if not FLAG.fullmatch(value):
+            raise FileError(
+                f"{where} has {value[:60]!r} in {name}, but columns that are joined in category= "
+                "must hold 0 or 1, or yes or no"
+            )
+    return next((headings.words(name) for name, value in values.items() if is_set(value)), "")
 
 
 def array_literal(fields: list[str]) -> str:

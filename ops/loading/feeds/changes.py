@@ -44,7 +44,10 @@ def import_changes(changes: Changes, request: Request) -> Summary | None:
 def _compare(connection: psycopg.Connection, changes: Changes, request: Request) -> str | None:
     with bar("Waiting for other imports"):
         [(city_id,)] = connection.execute("select core.begin_crime_import(%s)", [request.city])
-    kind = wanted(request.format_name, request.mapping, request.source)[0].kind
+    chosen = wanted(request.format_name, request.mapping, request.source)[0]
+    if "+" in chosen.columns.get("category", ""):
+        return None  # Only a whole import reads columns of 0 and 1 as kinds.
+    kind = chosen.kind
     with bar("Comparing"):
         with connection.cursor() as cursor, cursor.copy(COPY) as copy:
             for number, fields in enumerate(changes.rows(), 1):

@@ -30,6 +30,7 @@ declare
         "threaten": "threat", "threatening": "threat",
         "trafficing": "trafficking", "trafficked": "trafficking", "traffick": "trafficking", "traficking": "trafficking",
         "auto": "vehicle", "automobile": "vehicle", "car": "vehicle", "motorcycle": "vehicle", "truck": "vehicle", "veh": "vehicle",
+        "mv": "vehicle", "frm": "from",
         "firearm": "weapon", "gun": "weapon", "handgun": "weapon", "knife": "weapon", "knive": "weapon", "wpn": "weapon"
     }';
     -- Separate a degree from its abbreviation, as in "ASLT4".

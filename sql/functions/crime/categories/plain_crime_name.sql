@@ -7,6 +7,8 @@ declare
 begin
     -- Expand C/V and S/V, which Mexico City writes for "with violence" and "without violence".
     v_name := regexp_replace(regexp_replace(v_name, '\mc/v\M', 'con violencia'), '\ms/v\M', 'sin violencia');
+    v_name := regexp_replace(v_name, '\mm[./ -]+v\M', 'mv', 'g'); -- M/V and M.V. stand for "motor vehicle".
+    v_name := regexp_replace(v_name, '(\mmv|auto|vehicle)theft', ' \1 theft', 'g');
     -- Replace "violación" with "breach" if its object is not a person, so that "violación de domicilio" (trespass) is
     -- not classed as rape.
     v_name := regexp_replace(

@@ -9,6 +9,8 @@ declare
     v_has_months boolean := core.has_months(p_load);
     v_ignores_offsets boolean := p_load.columns ? 'local_time'; -- See core.judge_offsets.
     v_is_degrees boolean := (select r.proj4text like '%+proj=longlat%' from public.spatial_ref_sys as r where r.srid = p_load.srid);
+    v_x_thousands text := case when not v_is_degrees then core.thousands_marks(p_city, p_load, 'lon') end;
+    v_y_thousands text := case when not v_is_degrees then core.thousands_marks(p_city, p_load, 'lat') end;
 begin
     insert into core.crime_candidates (
         line_number, source, source_id, published_at, occurred_at, time_precision, category,
@@ -88,8 +90,8 @@ begin
                 else core.usual_time(t.started)
             end as occurred,
             core.usual_time(t.reported) as reported,
-            case when not w.is_one_field then core.coordinate(w.x, v_is_degrees) end as easting,
-            case when not w.is_one_field then core.coordinate(w.y, v_is_degrees) end as northing
+            case when not w.is_one_field then core.coordinate(w.x, v_is_degrees, v_x_thousands) end as easting,
+            case when not w.is_one_field then core.coordinate(w.y, v_is_degrees, v_y_thousands) end as northing
             offset 0
         ) as u
         cross join lateral (

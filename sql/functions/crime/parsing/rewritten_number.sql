@@ -1,5 +1,5 @@
-create or replace function core.rewritten_number(p_text text, p_is_degrees boolean) returns float8
-language plpgsql immutable strict parallel safe security invoker
+create or replace function core.rewritten_number(p_text text, p_is_degrees boolean, p_thousands text) returns float8
+language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -19,15 +19,15 @@ begin
     end if;
     return case
         when length(v_text) > 40 or v_text !~ '\d' or v_text !~ '^[-+]?[\d.,'']+(E[-+]?\d\d?)?$' then null
-        -- Reject a value such as 394,964 in a projected system, because the comma may mark either decimals or
-        -- thousands.
-        when v_text ~ '^[-+]?[1-9]\d{0,2},\d{3}$' and not p_is_degrees then null
+        -- In a projected system, only the whole column shows whether 394,964 has decimals or thousands.
+        when v_text ~ ('^[-+]?[1-9]\d{0,2}[' || nullif(p_thousands, '') || ']\d{3}$') then translate(v_text, '.,', '')::float8
+        when v_text ~ '^[-+]?[1-9]\d{0,2},\d{3}$' and not p_is_degrees and p_thousands is null then null
         when v_text ~ '^[-+]?\d*[.,]?\d*(E|$)' then replace(v_text, ',', '.')::float8
-        when v_text ~ '^[-+]?\d{1,3}([,'']\d{3})+(\.\d*)?$' then translate(v_text, ',''', '')::float8
+        when v_text ~ '^[-+]?\d{1,3}(,\d\d)*([,'']\d{3})+(\.\d*)?$' then translate(v_text, ',''', '')::float8
         when v_text ~ '^[-+]?\d{1,3}([.'']\d{3})+(,\d*)?$' then replace(translate(v_text, '.''', ''), ',', '.')::float8
     end;
 end
 $$;
 
-comment on function core.rewritten_number(text, boolean) is
+comment on function core.rewritten_number(text, boolean, text) is
 'Parses a coordinate that is not a plain decimal number: one with a decimal comma, an exponent, thousands separators, a degree sign, or N, S, E or W. Returns null if it is not a number or is ambiguous.';

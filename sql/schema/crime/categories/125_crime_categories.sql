@@ -58,7 +58,10 @@ insert into core.crime_category_names (published_name, category) values
 ('sex abuse', 'sexual offence'),
 ('theft f/auto', 'theft from a vehicle'),
 ('theft/other', 'theft'),
--- ADW stands for assault with a deadly weapon.
+-- Milwaukee's name for a theft from a locked vehicle.
+('locked vehicle', 'theft from a vehicle'),
+-- ADW stands for assault with a deadly weapon, and MVT for motor vehicle theft.
+('m.v.t.', 'vehicle theft'),
 ('adw', 'armed assault'),
 -- Names used by Vancouver, New York and Denver for groups of crimes that are mostly assaults.
 ('offence against a person', 'assault'),

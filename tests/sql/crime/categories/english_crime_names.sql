@@ -1,5 +1,5 @@
 -- Police forces outside Britain and North America have their own English names for violence.
-select plan(1);
+select plan(3);
 
 select is_empty(
     $$select n.name, c.category, n.category as due
@@ -33,4 +33,18 @@ select is_empty(
       cross join lateral core.crime_categories_of(array[n.name]) as c
       where c.category is distinct from n.category$$,
     'these names are known as violence, and accidents are not'
+);
+
+select is_empty(
+    $$select * from core.crime_categories_of(array[
+          'MV THEFT', 'M/V Theft', 'M.V. THEFT', 'THEFT-MV', 'Theft of MV', 'Stolen M/V', 'MVTHEFT', 'MVT', 'M.V.T.',
+          'MotorVehicleTheft', 'AUTOTHEFT', 'UUMV'
+      ]) where category is distinct from 'vehicle theft'$$,
+    'the usual spellings of motor vehicle theft are known'
+);
+select is_empty(
+    $$select * from core.crime_categories_of(array[
+          'Theft from MV', 'THEFT FRM M/V', 'THEFT F/MV', 'MV Burglary', 'Theft of MV parts', 'THEFT MV PLATES'
+      ]) where category is distinct from 'theft from a vehicle'$$,
+    'a theft from a motor vehicle is not a theft of it'
 );

@@ -1,4 +1,4 @@
-select plan(32);
+select plan(33);
 
 -- Each row has a coordinate as text, and the expected value when it is parsed as degrees and as metres. The value is
 -- null if the text is invalid or ambiguous.
@@ -22,6 +22,7 @@ insert into numbers values
 ('1.140.772,69', 1140772.69, 1140772.69),
 ('140 772,69', null, 140772.69),
 ('2''683''141.5', 2683141.5, 2683141.5),
+('3,92,967.5', 392967.5, 392967.5),
 ('51 30', null, 5130),
 ('-0.1 W', null, null),
 ('', null, null),
