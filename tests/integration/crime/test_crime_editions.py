@@ -158,6 +158,19 @@ def test_a_cut_off_edition_removes_no_crime(shared_db, order, form):
     assert publish(shared_db, round_off(dice, rows[:110])) == 200
 
 
+def test_two_names_of_one_category_are_two_kinds(shared_db):
+    dice = random.Random(2)
+    files = [
+        [row._replace(kind=kind) for row in crimes(dice, 100)] for kind in ("THEFT", "LARCENY")
+    ]
+    assert [publish(shared_db, file) for file in files] == [100, 200]
+
+
+def test_exact_times_show_an_edition_that_has_moved_far(shared_db):
+    publish(shared_db, rows := crimes(random.Random(3), 200))
+    assert publish(shared_db, [row._replace(lon=row.lon + 0.004) for row in rows]) == 200
+
+
 def test_a_renamed_and_rounded_edition_withdraws_and_adds_crimes(shared_db):
     dice = random.Random(7)
     publish(shared_db, rows := sorted(crimes(dice, 200)))

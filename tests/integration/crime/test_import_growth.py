@@ -14,6 +14,7 @@ ROWS = 1000
 def city(db: psycopg.Connection) -> psycopg.Connection:
     """Prepare a city next to other cities' crimes, as after a year of imports."""
     db.execute("load 'auto_explain'")
+    db.execute("set jit = off")  # As core.compare_crime_file does.
     for name, value in {
         "log_level": "notice",
         "log_format": "json",

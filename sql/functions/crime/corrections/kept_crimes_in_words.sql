@@ -11,9 +11,8 @@ select format(
     ) || case count(*) when 1 then ' is' else ' are' end,
     case count(*) when 1 then 'was' else 'were' end
 )
-from (
-    select c.published_at at time zone p_time_zone as published_at from core.crime_candidates as c where c.action = 'kept'
-) as k
+from core.crime_candidates as c, timezone(p_time_zone, c.published_at) as k (published_at)
+where c.action = 'kept'
 $$;
 
 comment on function core.kept_crimes_in_words(text) is

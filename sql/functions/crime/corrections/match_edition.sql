@@ -4,7 +4,6 @@ set search_path = core, public, pg_temp
 -- Force hash joins, because the statistics lack the imported rows.
 set enable_nestloop = 'off'
 set enable_mergejoin = 'off'
-set jit = 'off'
 set work_mem = '64MB'
 as $$
 with recursive missing as (
@@ -14,7 +13,7 @@ with recursive missing as (
         and exists (select from core.crime_candidates as n where n.action = 'loaded')
 ),
 
--- The side is -1 for a crime that is only stored, 1 for one that is only in the file, and otherwise 0.
+-- A crime's side is -1 if it is only stored, 1 if it is only in the file, and otherwise 0.
 crimes as (
     select
         *, timezone(p_load.time_zone, occurred_at) as at,
@@ -50,19 +49,19 @@ passes as (
             least(max(until) filter (where side < 1), max(until) filter (where side > -1)) as until
         from crimes group by source
     ) as p using (source)
-    where c.since < p.until + '1 day' and c.until > p.since - interval '1 day'
+    where c.since < p.until + '1 day' and c.until + '1 day' > p.since
     union all
     select
         source, source_id, side, at, unit, category, name, geom, is_inside, pass + 1, k.by_kind,
         min(at) over alike < max(at) over alike,
         sum(side) over alike = 0 and (span <> 'minute' or every(unit = 'exact') over alike)
-    from passes cross join lateral (
+    from passes, lateral (
         select
-            ('{minute,minute,minute,minute,day,day,day,day,day,year,year,year}'::text[])[pass + 1] as span,
-            ('{10,53,37,79,1,10,23,1,10,1,10,10}'::float8[])[pass + 1] / 1e4 as degrees,
-            pass + 1 not in (3, 4, 8, 9, 12) as by_kind
+            ('{minute,minute,minute,minute,day,minute,day,day,day,day,year,year}'::text[])[pass + 1] as span,
+            ('{10,53,37,79,1,999,10,23,1,10,10,10}'::float8[])[pass + 1] / 1e4 as degrees,
+            pass + 1 not in (3, 4, 9, 10, 12) as by_kind
     ) as k
-    where not is_paired and span is not null
+    where not is_paired and pass < 12
     window alike as (
         partition by
             round(st_x(geom) / degrees), round(st_y(geom) / degrees), date_trunc(span, at), source,
@@ -73,15 +72,16 @@ passes as (
 sides as (
     select
         source, -side as side, st_convexhull(st_collect(geom)) as area, array_agg(distinct category) as kinds,
-        array_agg(distinct case when unit <> 'month' then at::date end) as days,
+        array_agg(distinct name) as names, array_agg(distinct case when unit <> 'month' then at::date end) as days,
         array_agg(distinct case when unit = 'exact' then date_part('hour', at) end) as hours
-    from passes where pass = 0 and side <> 0 and is_inside group by source, side
+    from passes where pass = 1 and is_inside group by source, side
 ),
 
 -- Compare each crime with the other side. An unknown day or hour fits any.
 compared as (
     select
-        p.*, is_paired and side < 1 as is_found, is_near, is_near and category = any(kinds) as is_alike,
+        p.*, is_paired and side < 1 as is_found, is_near,
+        is_near and (name = any(names) or category = any(kinds) and kinds[2] is not null) as is_alike,
         unit = 'month' or at::date = any(days) and (unit = 'day' or date_part('hour', at) = any(hours)) as is_timely
     from passes as p left join sides using (source, side), st_dwithin(area, geom, 0.001) as is_near
     where is_paired or pass = 12
@@ -105,7 +105,7 @@ verdicts as (
     from counts, least(stored, offered) as fewer
 ),
 
--- A month or name that the file mostly lacks belongs to another file.
+-- A month or name that the file mostly lacks is another file's.
 shares as (
     select *, least(
         avg(is_paired::integer) over (partition by source, date_trunc('month', at)),
@@ -121,8 +121,9 @@ rewritten as (
     and is_edition and (pass <= 2 or 2 * share * stored >= found) and case
         when pass <= 5 then true
         when not is_inside then is_paired and 2 * retimed > found
+        when not is_near then false
         when is_paired then found >= 0.8 * stored or 20 * (found - sure) > repeated
-        else is_near and found >= 0.8 * stored and offered - stored between 0 and (stored - found) / 4 + 2
+        else found >= 0.8 * stored and offered - stored between 0 and (stored - found) / 4 + 2
     end
 )
 
@@ -135,11 +136,11 @@ select min(format(
 from verdicts
 where not is_edition and (
     found - repeated >= 10 and greatest(least(sure, of_kind) / 0.4, found / 0.8) >= fewer
-    or 2 * least(old, new) >= greatest(20, fewer - repeated) and 4 * timely >= old + new
+    or 2 * least(old, new) >= greatest(14, fewer - repeated) and 4 * timely >= old + new
     and (least(old, new) >= 0.8 * greatest(old, new) or fewer >= 0.8 * greatest(stored, offered))
 )
 $$;
 
 comment on function core.match_edition(core.crime_loads) is
-'Marks stored crimes without ids as rewritten if the file is a new edition of them. It is one if, in the period that '
-'both cover, 80 % of the smaller side can be paired. Returns a question for the operator if it may or may not be one.';
+'Marks stored crimes without ids as rewritten if the file is a new edition of them: in the period that both cover, '
+'80 % of the smaller side can be paired. Returns the question to ask if that is in doubt.';
