@@ -109,7 +109,14 @@ def read(query: bytes, authorization: bytes | None, body: bytes) -> Report:
     keys = _keys_outside_body(fields, authorization)
     body = body.strip()
     if body.startswith((b"{", b"[")):
-        keys.append(_read_json(report, body))
+        if _is_sos(fields.get("alarm")):
+            report.add_sos(None)
+        try:
+            parsed = orjson.loads(body)
+        except ValueError:
+            parsed = {}
+        for message in parsed if parsed and isinstance(parsed, list) else [parsed]:
+            keys.append(_read_json(report, _object(message)))
     else:
         form = _form_fields(body)
         keys += form.get("id"), form.get("deviceid")
@@ -199,12 +206,10 @@ def _read_osmand(report: Report, fields: Mapping[str, str]) -> None:
     )
 
 
-def _read_json(report: Report, body: bytes) -> object:
+def _read_json(report: Report, message: Mapping[str, Any]) -> object:
     """Read one of the three JSON formats. Returns the device id in the body, if there is one."""
-    try:
-        message = _object(orjson.loads(body))
-    except ValueError:
-        message = {}
+    if _is_sos(message.get("alarm")):
+        report.add_sos(None)
     if "_type" in message:
         _read_owntracks(report, message)
     elif "locations" in message:

@@ -215,6 +215,8 @@ def _import(
             readings.remember(connection, city_id, digest, reading)
     except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
         raise OperatorError(error.diag.message_primary or str(error)) from error
+    except psycopg.errors.CardinalityViolation as error:  # The question of core.match_edition
+        raise FileError(error.diag.message_primary or str(error)) from error
     doubtful = "select core.count_doubtful_changes(%s)"
     if request.refuses_upheaval and (count := _value(connection, doubtful, [Jsonb(summary)])):
         raise FileError(

@@ -68,7 +68,7 @@ def publish(db, rows):
                     copy.write_row((line, [row.at.strftime(row.form), *map(str, row[1:4])]))
             db.execute(IMPORT, [str(rows)])
             db.execute(STORE)
-    except psycopg.errors.InvalidParameterValue as error:
+    except psycopg.errors.CardinalityViolation as error:
         return error.diag.message_primary
     return db.execute("select count(*) from core.crime_data").fetchone()[0]
 
@@ -198,3 +198,29 @@ def test_a_file_that_could_be_either_changes_nothing(shared_db, is_other_kind):
     assert "--source" in question
     assert "remove-source" in question
     assert publish(shared_db, rows) == 200
+
+
+@pytest.mark.parametrize("name", ["BURGLARY", "Residential burglary", "Type A"])
+@pytest.mark.parametrize("degrees", [0.0007, 0.003])
+def test_equal_numbers_on_every_day_are_no_chance(shared_db, name, degrees):
+    dice = random.Random(4)
+    rows = [row._replace(kind="Burglary") for row in crimes(dice, 200, DAY)]
+    publish(shared_db, rows)
+    outcome = publish(shared_db, [row._replace(kind=name) for row in move(dice, rows, degrees)])
+    assert outcome == 200 or "nothing was changed" in str(outcome)
+
+
+def test_a_moved_edition_with_late_reports_is_not_added(shared_db):
+    dice = random.Random(5)
+    publish(shared_db, rows := crimes(dice, 200, DAY))
+    later = move(dice, rows, 0.003) + crimes(dice, 70, DAY)
+    assert "nothing was changed" in str(publish(shared_db, later))
+
+
+@pytest.mark.parametrize("length", [450, 350])
+def test_a_cut_off_download_in_the_order_of_reports_removes_no_crime(shared_db, length):
+    dice = random.Random(6)
+    rows = crimes(dice, 500, first_day=-20, days=90)
+    rows.sort(key=lambda row: row.at + timedelta(dice.choice([0] * 12 + [20, 60])))
+    publish(shared_db, rows)
+    assert publish(shared_db, rows[:length]) == 500

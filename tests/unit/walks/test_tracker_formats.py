@@ -123,6 +123,19 @@ def test_every_position_of_a_list_is_read():
     assert (report.is_unreadable, report.is_sos) == (True, False)
 
 
+@pytest.mark.parametrize(
+    ("query", "body"),
+    [
+        ("", '{"location": {"coords": {"latitude": 51, "longitude": 1}}, "alarm": "sos"}'),
+        ("&alarm=sos", '{"location": {"coords": {"latitude": 51, "longitude": 1}}}'),
+        ("", '[{"location": {"extras": {"alarm": "sos"}}}]'),
+        ("", '{"lat": 51, "lon": 1, "alarm": "SOS"}'),
+    ],
+)
+def test_an_sos_beside_the_location_or_in_a_list_of_messages_counts(query, body):
+    assert read(f"id={KEY}{query}".encode(), None, body.encode()).is_sos
+
+
 def test_the_newest_sos_of_a_list_counts():
     presses = [location(seconds, alarm="sos") for seconds in (10, 30, 20)]
     report = of_json({"location": [*presses, location(40), location() | {"timestamp": "never"}]})

@@ -16,7 +16,13 @@ declare
         select l.file_digest from core.crime_loads as l
         where l.city_id = p_load.city_id and l.publisher = p_load.publisher order by l.load_id desc limit 1
     );
+    v_is_cut boolean;
 begin
+    -- A file that ends amid a stored month may be cut off. Its late reports are then missing from earlier days too.
+    v_is_cut := not p_load.columns ? 'id' and (
+        select max(c.published_at) filter (where c.action = 'nearby') > max(c.published_at) filter (where c.action <> 'nearby')
+        from core.crime_candidates as c
+    ) is true;
     delete from core.crime_candidates as c where c.action = 'nearby';
     if not exists (select from core.crime_candidates as c where c.action = 'removed' and c.reason is null) then
         return;
@@ -119,7 +125,7 @@ begin
             n.is_between
             and case
                 when n.is_held then true
-                when n.is_day_cut or n.is_month_cut and n.is_at_end then false
+                when v_is_cut or n.is_day_cut or n.is_month_cut and n.is_at_end then false
                 when n.is_month_cut then 2 * n.repeated_around >= greatest(10, n.held_around)
                 else n.repeated_around > 0 or n.held_around >= 10
             end

@@ -21,7 +21,7 @@ crimes as (
     from (
         select
             source, source_id, -1 as side, c.published_at as since, d.occurred_at, d.time_precision as unit,
-            d.category, d.published_category as name, d.geom
+            d.category, lower(d.published_category) as name, d.geom
         from (
             select array_agg(distinct stood_in) as cells, min(stood_at) as since, max(stood_at) as until
             from missing group by date_trunc('month', stood_at, 'UTC')
@@ -31,7 +31,7 @@ crimes as (
         union all
         select
             source, source_id, (action = 'loaded')::integer, published_at, occurred_at, time_precision, category,
-            published_category, geom
+            lower(published_category), geom
         from core.crime_candidates
         where action in ('loaded', 'replaced', 'unchanged') and exists (select from missing)
     ) as u
@@ -98,6 +98,16 @@ counts as (
     from compared where is_inside group by source
 ),
 
+-- Unrelated files do not have the same uneven numbers on nearly every day.
+twins as (
+    select source from (
+        select source, count(*) as crimes, sum(side) = 0 as is_equal, avg(is_near::integer) as near
+        from compared where is_inside and side <> 0 group by source, at::date
+    ) as d
+    group by source
+    having sum(crimes * is_equal::integer) >= 0.8 * sum(crimes) and count(distinct crimes) > 2 and avg(near) > 0.5
+),
+
 verdicts as (
     select
         *, found >= 0.8 * fewer and 5 * of_kind > found
@@ -130,14 +140,14 @@ rewritten as (
 select min(format(
     'The file has %s crimes for days on which %s has %s, and %s match. It may be a new edition or further crimes, so '
     || 'nothing was changed. To add them, give another --source. To replace the stored ones, run '
-    || '`saferoute cities remove-source`, and import each file that still counts',
+    || '`saferoute cities remove-source CITY SOURCE`, and import each file that still counts',
     offered, source, stored, of_kind
 ))
 from verdicts
 where not is_edition and (
-    found - repeated >= 10 and greatest(least(sure, of_kind) / 0.4, found / 0.8) >= fewer
+    source in (table twins) or found - repeated >= 10 and greatest(least(sure, of_kind) / 0.4, found / 0.8) >= fewer
     or 2 * least(old, new) >= greatest(14, fewer - repeated) and 4 * timely >= old + new
-    and (least(old, new) >= 0.8 * greatest(old, new) or fewer >= 0.8 * greatest(stored, offered))
+    and (new between 0.8 * old and 1.5 * old or fewer >= 0.8 * greatest(stored, offered))
 )
 $$;
 

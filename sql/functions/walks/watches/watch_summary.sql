@@ -53,6 +53,8 @@ begin
                     ), ' ')
                     from json_array_elements(v_unreachable) as u
                 )
+                when num_nonnulls(p_watch.expected_at, p_watch.check_in_every, p_watch.silence_after) = 0
+                    then 'Nobody would be told if your phone fell silent: the watch has no silence check and no deadline.'
             end
         )
         from (

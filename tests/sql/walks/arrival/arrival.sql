@@ -2,7 +2,7 @@
 -- tests never have to wait.
 -- noqa: disable=LT09,LT14
 -- noqa: disable=LT09,LT14
-select plan(48);
+select plan(49);
 
 create temporary sequence walks;
 select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
@@ -136,6 +136,9 @@ select set_eq(
     array['Mum', 'Ben'], 'the field would_tell lists the contacts who have accepted their invitation'
 );
 select is(api.my_watch(tests.this_walk()) ->> 'notice', null, 'my_watch shows no warning to a walker who has contacts');
+reset role;
+update core.watches set silence_after = null, expected_at = null where journey_id = tests.this_walk();
+select alike(api.my_watch(tests.this_walk()) ->> 'notice', '%no silence check%', 'my_watch warns if no check would miss her');
 
 -- Messages to the walker and the contacts on arrival.
 insert into core.users (user_id, email, email_verified_at, password_hash, language)
