@@ -92,8 +92,10 @@ class Reports:
 
         Raises RequestError or asyncpg.PostgresError.
         """
-        sent_at = report.sos_at or datetime.now(UTC)
-        nearest = min(report.points, key=lambda at: abs(at["recorded_at"] - sent_at), default=None)
+        now = datetime.now(UTC)
+        sent_at = report.sos_at or now
+        # She may have moved on since an SOS in a list, and helpers need her present position.
+        nearest = min(report.points, key=lambda at: abs(at["recorded_at"] - now), default=None)
         point = orjson.dumps(nearest).decode() if nearest else None
         # Only Traccar Client 9 queues an SOS while offline, so only its timestamp says when the SOS
         # button was pressed. The other apps send an SOS at once, with the timestamp of their last

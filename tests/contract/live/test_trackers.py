@@ -268,12 +268,12 @@ def test_positions_queued_before_the_walk_began_are_not_added_to_it(walker, clie
     assert walker.stored() == walk
 
 
-def test_a_list_of_positions_is_stored_and_its_sos_has_its_own_position(walker, client):
+def test_a_list_of_positions_is_stored_and_its_sos_has_the_newest_of_them(walker, client):
     journey_id, walk = walker.start(), fixes(6, minutes_ago=3)
     batch = [apps.traccar_json(walker.key, fix)["json"]["location"] for fix in walk]
     client.post("/track", json={"device_id": walker.key, "location": batch[:3]})
     assert (walker.stored(), walker.last_result()) == (walk[:3], "walk")
-    batch[5]["extras"] = {"alarm": "sos"}
+    batch[3]["extras"] = {"alarm": "sos"}
     client.post("/track", json={"device_id": walker.key, "location": batch[3:]})
     assert walker.alerts() == [(journey_id, walk[5].lon)]
     eventually(lambda: walker.stored() == walk)

@@ -232,6 +232,8 @@ insert into core.crime_category_words (words, category) values
 ('injury physical', 'assault'),
 ('partner violence', 'assault'),
 ('wrongful restraint', 'assault'),
+('collision hurt', 'other'),
+('crash hurt', 'other'),
 ('driving hurt', 'other'),
 ('driving grievous hurt', 'other'),
 ('hurt negligence', 'other'),

@@ -27,6 +27,7 @@ select is_empty(
           ('Making preparation for dacoity', 'other'),
           ('Grievous hurt by rash driving', 'other'),
           ('Reckless imprudence resulting in physical injuries', 'other'),
+          ('CRASH, NOBODY HURT', 'other'),
           ('Road accident - hurt', null),
           ('Cruelty to animals', null)
       ) as n (name, category)
