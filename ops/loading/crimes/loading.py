@@ -189,7 +189,7 @@ def _import(
             _check_needs(connection, city_id, chosen.publisher, request)
         positions = {role: at for role, at in chosen.positions(header).items() if role[0] != "+"}
         if "category" not in positions:
-            header = [*header, "category of all rows" if chosen.kind else "flagged category"]
+            header = [*header, "category of all rows"]
             positions["category"] = len(header)
         with bar("Comparing"):
             overruling_zone = reading.time_zone if reading.ignores_offsets else None
