@@ -239,7 +239,10 @@ class Connection(WSListener):
             return
         if not isinstance(frame, dict):
             self.close(codes.BAD_FRAME)
-        elif self.guest is not None and "points" in frame:
+            return
+        # A typed client writes null for the fields that it does not use.
+        frame = {name: value for name, value in frame.items() if value is not None} or frame
+        if self.guest is not None and "points" in frame:
             self._record(frame)
         elif self.guest is not None and "ping" in frame:
             self._pong(frame["ping"])

@@ -1,4 +1,4 @@
-"""What describes the analysts' views names only objects that analysts may use."""
+"""The analysts' reference and the views' comments name only objects that analysts may use."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""What typed clients write: null for an argument that is not set, and UUIDs in capitals."""
+"""The API accepts null for an unset argument, and UUIDs in capitals."""
 
 from typing import Any
 

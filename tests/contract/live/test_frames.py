@@ -41,6 +41,15 @@ def test_an_unknown_frame_closes_the_connection(client: Client, message: Any, co
     assert client.code() == code
 
 
+def test_fields_that_a_typed_client_leaves_null_are_ignored(client: Client, person: str) -> None:
+    unset = dict.fromkeys(("subscribe", "last_seq", "unsubscribe", "ack", "points", "id", "ping"))
+    for frame, answer in (({"ping": 1}, "pong"), ({"subscribe": f"user:{person}"}, "subscribed")):
+        client.connection.send(json.dumps(unset | frame))
+        assert client.next()["type"] == answer
+    client.connection.send('{"ping": null}')
+    assert client.next() == {"type": "pong", "ping": None}
+
+
 def test_invalid_utf_8_closes_the_connection(client: Client) -> None:
     with client.connection.send_context():
         client.connection.protocol.send_text(b'{"ping": "\xff"}')

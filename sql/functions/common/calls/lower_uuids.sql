@@ -6,7 +6,7 @@ select coalesce(string_agg(p.before || lower(coalesce(p.id[1], '')), '' order by
 from (values ('(?i)[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}')) as u (pattern),
     rows from (regexp_split_to_table(p_text, u.pattern), regexp_matches(p_text, u.pattern, 'g'))
     with ordinality as p (before, id, nth)
-where octet_length(p_text) <= 100000
+where octet_length(p_text) <= 100000 and p_text ~ '[A-F]'
 $$;
 
 comment on function core.lower_uuids(text) is
