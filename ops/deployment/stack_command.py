@@ -7,7 +7,6 @@ import sys
 from pathlib import Path
 from typing import Annotated, Any
 
-import psycopg
 import typer
 from rich.console import Console
 from typer.core import TyperCommand
@@ -16,10 +15,8 @@ from common import browser_libraries
 from common.settings import environment_file, settings
 from common.system.paths import FILES, IS_CLONE
 from ops.database.backups import archiving, beside, pgbackrest
-from ops.database.backups import health as backup_health
 from ops.database.backups.recovery import find_way
-from ops.database.partitions import health
-from ops.deployment import checklist, stalls
+from ops.deployment import stalls
 from ops.deployment.checklist import capacity
 from ops.deployment.local import (
     backups,
@@ -32,19 +29,18 @@ from ops.deployment.local import (
     route_engine,
     service,
     startup,
+    summary,
     unfinished,
 )
 from ops.deployment.local import logs as stack_logs
 from ops.deployment.local import public as publishing
 from ops.deployment.local import status as stack_status
 from ops.deployment.local.profile import Profile, find_profile
-from ops.loading import first_route
 from ops.loading.first_route import City
 from ops.servers.processes import PLAYGROUND
-from ops.shared import console, public_address, settings_file
+from ops.shared import console, settings_file
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
-from ops.shared.trial import is_reached_by_others
 
 app = typer.Typer(
     help="The platform on this machine: the local profile, or a public server.",
@@ -53,7 +49,6 @@ app = typer.Typer(
 _progress = Console(stderr=True, highlight=False, soft_wrap=True)
 _ACCESS_LOGS = 14
 """Days for which a public server keeps its access log."""
-_NO_BACKUPS = "This trial makes no backups, because pgBackRest is not installed."
 Restart = Annotated[
     bool | None,
     typer.Option(
@@ -190,7 +185,7 @@ def up(
     if from_backup and (not profile.primary.server.exists or unfinished.note(profile).exists()):
         archiving.configure(profile.servers, profile.primary.server, profile.destination)
         recovery.restore(profile, find_way(pgbackrest.open_repository(), None))
-    _report(profile, _start(profile, wish, restart))
+    summary.show(profile, _start(profile, wish, restart))
 
 
 @app.command()
@@ -328,7 +323,7 @@ def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> Cit
     with profile.lock():
         unfinished.refuse_unfinished(profile)
         startup.start_or_update(profile, restart)
-        demo_folder = None if _is_public(profile) else profile.folder / "demo"
+        demo_folder = None if summary.is_public(profile) else profile.folder / "demo"
         city = first_city.load(settings().owner_conninfo, wish, demo_folder)
         databases.wait_for_replay(profile)
         if city:
@@ -350,34 +345,6 @@ def _may_restart_service(restart: bool | None) -> bool:
         f"`{interruptions.RESTART_NOW}`."
     )
     return False
-
-
-def _report(profile: Profile, city: City | None) -> None:
-    typer.echo(health.summary())
-    typer.echo(backup_health.summary() if profile.makes_backups else _NO_BACKUPS)
-    if sentence := public_address.warning(("127.0.0.1", profile.primary.server.port)):
-        typer.echo(sentence)
-    url = settings().public_url or profile.url
-    if city:
-        try:
-            first_route.show(url, *first_route.ask(profile.url, settings().owner_conninfo, city))
-        except (OperatorError, psycopg.Error) as error:
-            typer.echo(f"\nThe platform is up, but the sample walk failed: {error}")
-    for problem in browser_libraries.problems():
-        typer.echo(f"Warning: {problem}. To try the download again, repeat this command.")
-    if port := profile.ports.get(PLAYGROUND):
-        typer.echo(f"Open http://127.0.0.1:{port} to play a walk.")
-    else:
-        typer.echo(f"Console: {url}/walk")
-    if _is_public(profile):
-        typer.echo(
-            "\nResolve these findings of `saferoute check` before people rely on the platform:"
-        )
-        checklist.show([each for each in checklist.findings() if each.level != "ok"])
-
-
-def _is_public(profile: Profile) -> bool:
-    return profile.public is not None or is_reached_by_others(settings().public_url)
 
 
 def _add_debian_packages(target: str) -> None:
