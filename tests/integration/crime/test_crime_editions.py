@@ -217,6 +217,31 @@ def test_a_moved_edition_with_late_reports_is_not_added(shared_db):
     assert "nothing was changed" in str(publish(shared_db, later))
 
 
+@pytest.mark.parametrize("length", [199, 190, 181])
+@pytest.mark.parametrize("form", [MINUTE, DAY, MONTH])
+def test_an_unsorted_download_that_lacks_only_its_end_removes_no_crime(shared_db, form, length):
+    dice = random.Random(8)
+    publish(shared_db, rows := crimes(dice, 200, form))
+    assert publish(shared_db, rows[:length]) == 200
+    assert publish(shared_db, round_off(dice, rows[:length])) == 200
+    assert publish(shared_db, rows) == 200
+
+
+def test_an_unsorted_edition_withdraws_crimes_and_its_last_one_once_it_has_grown(shared_db):
+    dice = random.Random(9)
+    publish(shared_db, rows := crimes(dice, 200))
+    del rows[50:55]
+    assert publish(shared_db, rows) == 195
+    rows[-1:] = crimes(dice, 10)
+    assert [publish(shared_db, rows) for _ in range(2)] == [205, 204]
+
+
+def test_crimes_of_an_earlier_release_get_their_lines_from_the_next_import(shared_db):
+    publish(shared_db, rows := crimes(random.Random(10), 200))
+    shared_db.execute("update core.crime_key set line_number = null")
+    assert [publish(shared_db, rows[:length]) for length in (200, 190)] == [200, 200]
+
+
 @pytest.mark.parametrize("length", [450, 350])
 def test_a_cut_off_download_in_the_order_of_reports_removes_no_crime(shared_db, length):
     dice = random.Random(6)

@@ -58,12 +58,7 @@ pairs as materialized (
 ),
 
 crimes as materialized (
-    select d.*
-    from (
-        select array_agg(distinct p.cell) as cells, min(p.stood_at) as since, max(p.stood_at) as until
-        from pairs as p group by date_trunc('month', p.stood_at, 'UTC')
-    ) as m
-    cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+    select * from core.crimes_in_cells(array(select cell from pairs), array(select stood_at from pairs))
 )
 
 select

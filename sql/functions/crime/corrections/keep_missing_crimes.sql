@@ -18,23 +18,17 @@ declare
     );
     v_is_cut boolean;
 begin
-    -- A file that ends amid a stored month may be cut off. Its late reports are then missing from earlier days too.
-    v_is_cut := not p_load.columns ? 'id' and (
-        select max(c.published_at) filter (where c.action = 'nearby') > max(c.published_at) filter (where c.action <> 'nearby')
-        from core.crime_candidates as c
-    ) is true;
     delete from core.crime_candidates as c where c.action = 'nearby';
     if not exists (select from core.crime_candidates as c where c.action = 'removed' and c.reason is null) then
         return;
     end if;
+    -- A cut-off download lacks the last lines of its earlier edition, however they are sorted.
+    select c.action = 'removed' and c.reason is null into v_is_cut
+    from core.crime_candidates as c
+    where c.stood_line is not null and not p_load.columns ? 'id' order by c.stood_line desc limit 1;
 
-    with stored as materialized (
-        select d.*
-        from (
-            select array_agg(distinct c.stood_in) as cells, min(c.stood_at) as since, max(c.stood_at) as until
-            from core.crime_candidates as c where c.action = 'removed' group by date_trunc('month', c.stood_at, 'UTC')
-        ) as m
-        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+    with removed as (
+        select * from core.crime_candidates where action = 'removed' and reason is distinct from 'superseded'
     ),
     missing as (
         select
@@ -42,9 +36,8 @@ begin
             c.published_at, c.reason, d.cell, lower(d.published_category) as kind,
             date_trunc('minute', d.occurred_at) as minute,
             case when d.time_precision <> 'exact' then st_geohash(d.geom, 8) else d.cell end as place
-        from core.crime_candidates as c
-        inner join stored as d using (source, source_id)
-        where c.action = 'removed' and c.reason is distinct from 'superseded'
+        from core.crimes_in_cells(array(select stood_in from removed), array(select stood_at from removed)) as d
+        inner join removed as c using (source, source_id)
     ),
     -- Count a crime as present if the file has it under another id, for example after a spreadsheet has reformatted the
     -- ids.
@@ -150,4 +143,4 @@ end
 $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
-'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A superseded or rewritten crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';
+'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A cut-off file deletes nothing. A superseded or rewritten crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';

@@ -3,13 +3,14 @@ language sql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 select format(
-    '%s of %s not in this file and %s kept: it holds too few others of that time, kind or place to replace them',
-    case count(*) when 1 then '1 crime' else to_char(count(*), 'FM999,999,999,999') || ' crimes' end,
+    case count(*)
+        when 1 then '%s crime of %s is not in this file and was' else '%s crimes of %s are not in this file and were'
+    end || ' kept: it holds too few others of that time, kind or place to replace them',
+    to_char(count(*), 'FM999,999,999,999'),
     concat_ws(
         ' to ', to_char(min(k.published_at), 'FMMonth YYYY'),
         nullif(to_char(max(k.published_at), 'FMMonth YYYY'), to_char(min(k.published_at), 'FMMonth YYYY'))
-    ) || case count(*) when 1 then ' is' else ' are' end,
-    case count(*) when 1 then 'was' else 'were' end
+    )
 )
 from core.crime_candidates as c, timezone(p_time_zone, c.published_at) as k (published_at)
 where c.action = 'kept'

@@ -16,22 +16,16 @@ with recursive missing as (
 -- A crime's side is -1 if it is only stored, 1 if it is only in the file, and otherwise 0.
 crimes as (
     select
-        *, timezone(p_load.time_zone, occurred_at) as at,
-        since + ('1 ' || replace(unit, 'exact', 'second'))::interval as until
+        *, timezone(p_load.time_zone, occurred_at) as at, time_precision as unit, lower(published_category) as name,
+        since + ('1 ' || replace(time_precision, 'exact', 'second'))::interval as until
     from (
-        select
-            source, source_id, -1 as side, c.published_at as since, d.occurred_at, d.time_precision as unit,
-            d.category, lower(d.published_category) as name, d.geom
-        from (
-            select array_agg(distinct stood_in) as cells, min(stood_at) as since, max(stood_at) as until
-            from missing group by date_trunc('month', stood_at, 'UTC')
-        ) as m
-        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+        select d.*, -1 as side, c.published_at as since
+        from core.crimes_in_cells(array(select stood_in from missing), array(select stood_at from missing)) as d
         inner join missing as c using (source, source_id)
         union all
         select
-            source, source_id, (action = 'loaded')::integer, published_at, occurred_at, time_precision, category,
-            lower(published_category), geom
+            source, source_id, occurred_at, cell, time_precision, category, published_category, geom,
+            (action = 'loaded')::integer, published_at
         from core.crime_candidates
         where action in ('loaded', 'replaced', 'unchanged') and exists (select from missing)
     ) as u

@@ -13,22 +13,18 @@ declare
     v_few constant record := core.few_candidate_keys();
 begin
     with keys as materialized (
-        select k.source, k.source_id, k.occurred_at, k.cell
+        select k.source, k.source_id, k.occurred_at, k.cell, k.line_number
         from core.crime_key as k
         where (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
             and exists (select from core.crime_candidates as c where c.source = k.source and c.source_id = k.source_id and c.action = 'loaded')
     ),
     stored as materialized (
-        select d.*
-        from (
-            select array_agg(distinct k.cell) as cells, min(k.occurred_at) as since, max(k.occurred_at) as until
-            from keys as k group by date_trunc('month', k.occurred_at, 'UTC')
-        ) as m
-        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+        select * from core.crimes_in_cells(array(select cell from keys), array(select occurred_at from keys))
     )
     update core.crime_candidates as c set
         stood_at = d.occurred_at,
         stood_in = d.cell,
+        stood_line = k.line_number,
         action = case
             when (d.occurred_at, d.cell, d.time_precision, d.category, d.published_category)
                 = (c.occurred_at, c.cell, c.time_precision, c.category, c.published_category)

@@ -19,11 +19,8 @@ begin
     -- different stored crime, so that one crime does not make two rows look like duplicates.
     with stored as materialized (
         select d.*
-        from (
-            select array_agg(distinct c.cell) as cells, min(c.occurred_at) as since, max(c.occurred_at) as until
-            from core.crime_candidates as c where c.action = 'loaded' group by date_trunc('month', c.occurred_at, 'UTC')
-        ) as m
-        cross join lateral core.crimes_in_cells(m.cells, m.since, m.until) as d
+        from (select array_agg(c.cell), array_agg(c.occurred_at) from core.crime_candidates as c where c.action = 'loaded') as m (cells, times)
+        cross join lateral core.crimes_in_cells(m.cells, m.times) as d
     ),
     waiting as (
         select

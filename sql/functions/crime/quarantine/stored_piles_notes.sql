@@ -10,7 +10,8 @@ select array(
         from core.crime_candidates as c
         where c.reason = 'pile' and p_points <> '[]'
     ) as f
-    cross join lateral core.crimes_in_cells(f.cells, f.since - interval '2 years', f.since) as d
+    cross join unnest(f.cells) as u (cell)
+    cross join lateral core.crimes_in_cells(array[u.cell], array[f.since], '2 years') as d
     inner join jsonb_to_recordset(p_points) as p (lon float8, lat float8, category text)
         on st_x(d.geom) = p.lon and st_y(d.geom) = p.lat and d.category = coalesce(p.category, d.category)
     where d.source = any(f.sources) and d.occurred_at < f.since
