@@ -146,6 +146,23 @@ def test_a_broken_file_does_not_stop_the_other_files_from_loading(
     assert len(stored(london)) == 2
 
 
+def test_a_file_in_doubt_does_not_stop_the_other_files_from_loading(london, tmp_path):
+    files = [tmp_path / name for name in ("a.csv", "b.csv", "c.csv")]
+    editions = (("03", "Burglary"), ("03", "Arson"), ("04", "Burglary"))
+    for path, (month, kind) in zip(files, editions, strict=True):
+        rows = [
+            f"2019-{month}-{n + 1:02} 21:{n:02},-0.09{n:02},51.51{n * 7 % 28:02},{kind}\n"
+            for n in range(28)
+        ]
+        path.write_text("Date,Longitude,Latitude,Offence\n" + "".join(rows))
+    mapping = "time=Date,lon=Longitude,lat=Latitude,category=Offence"
+    command = ("import", "crime", *files, "--city", "London", "--source", "met", "--map", mapping)
+    done = saferoute_here(*command, **owners_environment(london))
+    assert "new edition or further crimes" in done.stderr
+    assert done.stderr.splitlines()[-1] == "saferoute: 1 of 3 files could not be loaded: b.csv"
+    assert len(stored(london)) == 56
+
+
 def test_the_order_of_day_and_month_can_be_specified(
     london: psycopg.Connection, tmp_path: Path
 ) -> None:

@@ -66,6 +66,15 @@ def test_a_changed_header_is_named(bring):
     assert "The header of police has changed: it now has ward" in notes
 
 
+def test_a_header_with_a_column_for_each_kind_is_not_taken_for_a_changed_one(bring):
+    header = "Date,Longitude,Latitude,Robbery,Theft"
+    mapping = "time=Date,lon=Longitude,lat=Latitude,category=Robbery+Theft"
+    bring("2024-03-25 21:10,21.05,52.25,1,0", header, mapping=mapping, source="police")
+    crime, notes = bring("2024-04-02 21:10,21.05,52.25,0,1", header)
+    assert crime[2].lower() == "theft"
+    assert "has changed" not in notes
+
+
 def test_an_encoding_is_remembered_for_files_that_are_not_unicode(bring):
     bring(MARCH, encoding="cp1250", **FLAGS)
     for encoding in ("cp1250", "utf-8"):
