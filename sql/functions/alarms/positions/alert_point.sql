@@ -34,9 +34,11 @@ begin
         end loop;
         v_point := core.last_shown_point(v_points);
     end if;
-    if v_point.geom is null or v_point.recorded_at <= p_alert.position_at and core.supersedes(
-        p_alert.geom, p_alert.position_at, p_alert.accuracy_m, v_point.geom, v_point.recorded_at, v_point.accuracy_m
-    ) then
+    if v_point.geom is null or v_point.recorded_at <= p_alert.position_at - (case
+        when core.position_quality(p_alert.accuracy_m) = 'useless' and core.position_quality(v_point.accuracy_m) = 'good'
+            then interval '1 minute'
+        else '0'
+    end) then
         v_point.geom := p_alert.geom;
         v_point.recorded_at := p_alert.position_at;
         v_point.accuracy_m := p_alert.accuracy_m;
@@ -49,5 +51,5 @@ end
 $$;
 
 comment on function core.alert_point(core.alerts, boolean) is
-'Returns where the walker of an alert is now, and their battery level. It is the newest plausible position of the alert''s walk and of core.alert_positions, unless the position of the call supersedes it. An alert that has ended has only the latter. Reading the walk takes milliseconds, and p_reads_walk can turn that off.';
+'Returns where the walker of an alert is now, and their battery level. It is the newest plausible position of the alert''s walk and of core.alert_positions, or else the position of the call. A useless one of the call yields to a good one of the minute before. An alert that has ended has only the latter. Reading the walk takes milliseconds, and p_reads_walk can turn that off.';
 grant execute on function core.alert_point(core.alerts, boolean) to saferoute_api, saferoute_tasks;
