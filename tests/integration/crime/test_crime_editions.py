@@ -227,12 +227,12 @@ def test_an_unsorted_download_that_lacks_only_its_end_removes_no_crime(shared_db
     assert publish(shared_db, rows) == 200
 
 
-def test_an_unsorted_edition_withdraws_crimes_and_its_last_one_once_it_has_grown(shared_db):
+def test_an_unsorted_edition_withdraws_its_last_crime_only_once_it_has_grown(shared_db):
     dice = random.Random(9)
     publish(shared_db, rows := crimes(dice, 200))
-    del rows[50:55]
+    del rows[50:55], rows[-1]
     assert publish(shared_db, rows) == 195
-    rows[-1:] = crimes(dice, 10)
+    rows += crimes(dice, 10)
     assert [publish(shared_db, rows) for _ in range(2)] == [205, 204]
 
 

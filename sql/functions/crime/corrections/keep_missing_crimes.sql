@@ -16,16 +16,11 @@ declare
         select l.file_digest from core.crime_loads as l
         where l.city_id = p_load.city_id and l.publisher = p_load.publisher order by l.load_id desc limit 1
     );
-    v_is_cut boolean;
 begin
     delete from core.crime_candidates as c where c.action = 'nearby';
     if not exists (select from core.crime_candidates as c where c.action = 'removed' and c.reason is null) then
         return;
     end if;
-    -- A cut-off download lacks the last lines of its earlier edition, however they are sorted.
-    select c.action = 'removed' and c.reason is null into v_is_cut
-    from core.crime_candidates as c
-    where c.stood_line is not null and not p_load.columns ? 'id' order by c.stood_line desc limit 1;
 
     with removed as (
         select * from core.crime_candidates where action = 'removed' and reason is distinct from 'superseded'
@@ -33,7 +28,7 @@ begin
     missing as (
         select
             d.source, d.source_id, core.publishers_id(d.source_id) as id, st_geohash(d.geom, 8) as spot,
-            c.published_at, c.reason, d.cell, lower(d.published_category) as kind,
+            c.published_at, c.stood_line, c.reason, d.cell, lower(d.published_category) as kind,
             date_trunc('minute', d.occurred_at) as minute,
             case when d.time_precision <> 'exact' then st_geohash(d.geom, 8) else d.cell end as place
         from core.crimes_in_cells(array(select stood_in from removed), array(select stood_at from removed)) as d
@@ -59,14 +54,14 @@ begin
     ),
     standing as (
         select
-            m.source, m.source_id, m.published_at, m.cell, m.kind,
+            m.source, m.source_id, m.published_at, m.stood_line, m.cell, m.kind,
             (r.source is not null or m.reason = 'rewritten' or o.is_rejected or m.spot = any(o.spots)) is true as is_held,
             r.source is not null or m.reason is not null as is_unchanged
         from missing as m
         left join renamed as r using (source, kind, minute, place)
         left join moved as o using (source, id)
         union all
-        select c.source, c.source_id, c.published_at, c.cell, lower(c.published_category), true, c.action = 'unchanged'
+        select c.source, c.source_id, c.published_at, c.stood_line, c.cell, lower(c.published_category), true, c.action = 'unchanged'
         from core.crime_candidates as c
         where c.action in ('replaced', 'unchanged')
     ),
@@ -94,6 +89,8 @@ begin
     counted as (
         select
             s.source, s.source_id, s.is_held,
+            -- A cut-off download lacks the last lines of its earlier edition.
+            s.stood_line > max(s.stood_line) filter (where s.is_held) over (partition by s.source) as is_last,
             s.published_at between e.since and e.until as is_between, s.published_at in (e.since, e.until) as is_at_end,
             date_trunc('day', s.published_at, v_zone) in (date_trunc('day', e.earlier, v_zone), date_trunc('day', e.later, v_zone)) as is_day_cut,
             date_trunc('month', s.published_at, v_zone) in (date_trunc('month', e.earlier, v_zone), date_trunc('month', e.later, v_zone)) as is_month_cut,
@@ -118,7 +115,7 @@ begin
             n.is_between
             and case
                 when n.is_held then true
-                when v_is_cut or n.is_day_cut or n.is_month_cut and n.is_at_end then false
+                when n.is_last and not p_load.columns ? 'id' or n.is_day_cut or n.is_month_cut and n.is_at_end then false
                 when n.is_month_cut then 2 * n.repeated_around >= greatest(10, n.held_around)
                 else n.repeated_around > 0 or n.held_around >= 10
             end
@@ -143,4 +140,4 @@ end
 $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
-'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A cut-off file deletes nothing. A superseded or rewritten crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';
+'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. If it changes all of those that it has, they must be at least 10. A file with a part of a month must repeat half of them unchanged, and at least five, and one with a part of a day deletes nothing of that day. A file without ids spares the last lines of the earlier one. A superseded or rewritten crime is always deleted. The function adds a note to the import summary that says how many crimes were kept.';
