@@ -3,7 +3,7 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- While an SOS's own position is fresh and usable, do not read the walk, so that contacts are notified without delay.
+    -- While an SOS's own position is fresh and usable, skip the walk, so that contacts are notified without delay.
     v_point constant core.journey_points := core.alert_point(
         p_alert, p_alert.cause <> 'sos' or core.position_quality(p_alert.accuracy_m) = 'useless'
         or least(p_alert.raised_at, p_alert.position_at) <= now() - interval '1 minute'
