@@ -35,8 +35,8 @@ begin
         v_point := core.last_shown_point(v_points);
     end if;
     if v_point.geom is null or v_point.recorded_at <= p_alert.position_at - (case
-        when core.position_quality(p_alert.accuracy_m) = 'useless' and core.position_quality(v_point.accuracy_m) = 'good'
-            then interval '1 minute'
+        when core.position_quality(p_alert.accuracy_m) = 'useless'
+            and core.position_quality(v_point.accuracy_m) = 'good' then interval '1 minute'
         else '0'
     end) then
         v_point.geom := p_alert.geom;
