@@ -16,7 +16,7 @@ from common.settings import environment_file, settings
 from common.system.paths import FILES, IS_CLONE
 from ops.database.backups import archiving, beside, pgbackrest
 from ops.database.backups.recovery import find_way
-from ops.deployment import stalls
+from ops.deployment import stack_summary, stalls
 from ops.deployment.checklist import capacity
 from ops.deployment.local import (
     backups,
@@ -29,7 +29,6 @@ from ops.deployment.local import (
     route_engine,
     service,
     startup,
-    summary,
     unfinished,
 )
 from ops.deployment.local import logs as stack_logs
@@ -185,7 +184,7 @@ def up(
     if from_backup and (not profile.primary.server.exists or unfinished.note(profile).exists()):
         archiving.configure(profile.servers, profile.primary.server, profile.destination)
         recovery.restore(profile, find_way(pgbackrest.open_repository(), None))
-    summary.show(profile, _start(profile, wish, restart))
+    stack_summary.show(profile, _start(profile, wish, restart))
 
 
 @app.command()
@@ -323,7 +322,7 @@ def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> Cit
     with profile.lock():
         unfinished.refuse_unfinished(profile)
         startup.start_or_update(profile, restart)
-        demo_folder = None if summary.is_public(profile) else profile.folder / "demo"
+        demo_folder = None if stack_summary.is_public(profile) else profile.folder / "demo"
         city = first_city.load(settings().owner_conninfo, wish, demo_folder)
         databases.wait_for_replay(profile)
         if city:
