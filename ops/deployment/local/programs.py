@@ -30,8 +30,9 @@ def _programs(profile: Profile) -> Iterator[Program]:
         command = (redis_cluster.program(), redis.configuration)
         yield Program(redis.name, command, redis_cluster.user(), priority=20)
     home = profile.folder if profile.public and not IS_CLONE else HOME
+    python = _python(profile)
     for priority, each in enumerate(sorted(profile.processes, key=lambda each: each.is_extra), 31):
-        command = (sys.executable, "-m", *each.words)
+        command = (python, "-m", *each.words)
         yield Program(
             each.name,
             command,
@@ -48,6 +49,16 @@ def _programs(profile: Profile) -> Iterator[Program]:
     if profile.destination.is_mirrored:
         home = archiving.configuration(profile.servers).parent
         yield Program("mirror", (destination.MIRROR, "follow"), owner, directory=home, priority=15)
+
+
+def _python(profile: Profile) -> Path:
+    """Return this interpreter, under the name that supervisord already has for it.
+
+    pip's scripts run `python3` and uv's run `python`. A new name would restart every program.
+    """
+    ours, configured = Path(sys.executable), profile.supervisor.configuration or ""
+    known = (each for each in ours.parent.glob("python*") if f'"{each}"' in configured)
+    return next((each for each in known if each.resolve() == ours.resolve()), ours)
 
 
 def _postgres_bin(profile: Profile) -> Path:

@@ -1,5 +1,6 @@
 """Processes and connections follow the machine, on one server and in a cluster."""
 
+import sys
 import tarfile
 
 import pytest
@@ -51,6 +52,28 @@ def test_growing_changes_no_running_program(server):
     before = supervisors_configuration(server()).split("\n[")
     after = supervisors_configuration(server(16, 32)).split("\n[")
     assert {each.strip() for each in before} < {each.strip() for each in after}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "restarts"),
+    [
+        ("old/python3", "old/python", False),
+        ("old/python", "old/python3", False),
+        ("old/python3", "new/python", True),
+    ],
+)
+def test_another_name_of_the_same_python_changes_no_running_program(
+    server, tmp_path, monkeypatch, before, after, restarts
+):
+    for name in (before, after):
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).symlink_to(sys.executable)
+    profile = server()
+    monkeypatch.setattr(sys, "executable", str(tmp_path / before))
+    running = supervisors_configuration(profile)
+    (profile.folder / "supervisord.conf").write_text(running)
+    monkeypatch.setattr(sys, "executable", str(tmp_path / after))
+    assert (supervisors_configuration(profile) != running) == restarts
 
 
 def test_an_operators_own_pool_and_further_processes_keep_their_room(server):
