@@ -5,6 +5,7 @@ for any reason, pip does the work. This runs in an empty environment, so it impo
 """
 
 import os
+import signal
 import subprocess
 import sys
 from ast import literal_eval
@@ -65,6 +66,7 @@ def install_with_uv(arguments: list[str]) -> bool:
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGINT, signal.SIG_DFL)  # Python's own handler would print a traceback.
     if not install_with_uv(sys.argv[1:]):
         print("saferoute: Using pip, because uv cannot install the packages here.", flush=True)
         sys.exit(subprocess.call([*_INSTALL, *sys.argv[1:]]))

@@ -1,6 +1,8 @@
 """deploy/local/install.py installs from wherever pip would, with real uv and pip."""
 
 import os
+import signal
+import socket
 import subprocess
 import sys
 from hashlib import sha256
@@ -12,6 +14,7 @@ import pytest
 
 from common.system.paths import REPOSITORY
 from tests.support.http_server import respond, serve_http
+from tests.support.ports import free_port
 
 pytest.importorskip("uv", reason="pip has installed this environment")
 WHEEL = "made_up-1-py3-none-any.whl"
@@ -75,3 +78,22 @@ def test_the_packages_come_from_where_pip_would_get_them(install, settings, inst
 
 def test_a_file_without_the_locked_hash_is_not_installed(install):
     assert install("[global]\nindex-url = {url}/simple", "0" * 64) is None
+
+
+def test_ctrl_c_during_a_download_prints_no_traceback(tmp_path):
+    with socket.create_server(("127.0.0.1", free_port())) as mirror:
+        mirror.settimeout(60)
+        index = f"http://127.0.0.1:{mirror.getsockname()[1]}/simple"
+        installer = subprocess.Popen(
+            [sys.executable, REPOSITORY / "deploy/local/install.py", "made-up", "--target", "site"],
+            cwd=tmp_path,
+            env={"HOME": tmp_path, "PIP_CONFIG_FILE": os.devnull, "PIP_INDEX_URL": index},
+            stderr=subprocess.PIPE,
+            start_new_session=True,
+            # A shell makes its background jobs ignore the signal, and children inherit that.
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+        )
+        with mirror.accept()[0]:
+            os.killpg(installer.pid, signal.SIGINT)
+            assert b"Traceback" not in installer.communicate()[1]
+    assert installer.returncode != 0
