@@ -90,3 +90,10 @@ def test_we_do_not_say_that_we_had_no_answer(family):
     family.oversleep(10.5)
     family.text(family.ana, "Not yet, 20 mins")
     assert "You have not checked in" in read_by("Ana", family.wait(5))
+
+
+@pytest.mark.parametrize(("by", "has_words"), [("phone", True), ("sms", True), ("tracker", False)])
+def test_the_sms_of_an_sos_says_whether_she_wrote_something(family, by, has_words):
+    text = read_by("Mum", family.sos(by=by))
+    assert "Ana is asking for help." in text
+    assert ("Read their message at the link first." in text) == has_words

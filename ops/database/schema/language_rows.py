@@ -42,6 +42,7 @@ _ADVICE = (
     "note_in_outage",
     "words_are_kept",
     "words_are_shown",
+    "words_at_link",
 )
 _Template = tuple[str, str, str | None, str]
 """A message's name, channel, subject and body."""

@@ -53,6 +53,9 @@ begin
             select from core.alerts as a
             where a.user_id = p_alert.user_id and a.ended_at is null and (a.is_silent or a.is_duress)
         );
+    elsif v_template in ('alert_sos', 'called_again', 'escalated') and p_delivery.channel <> 'email' then
+        -- Only an e-mail quotes her words. Unaware of them, a contact might phone a walker who wrote "don't call".
+        v_advice := case when p_alert.message is not null then 'words_at_link' end;
     end if;
     if p_alert.is_silent and not p_alert.is_drill and p_delivery.kind in ('alert', 'updated', 'contact_wrote') then
         v_advice := 'do_not_call_walker';
