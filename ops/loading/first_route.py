@@ -152,6 +152,8 @@ def _table(walks: list[dict[str, Any]]) -> Table:
 
 def _comparison(walk: dict[str, Any], other: dict[str, Any]) -> str:
     """Return a sentence that says what `walk` gains and loses by being longer than `other`."""
+    is_shortest = "shortest" in other["label"]
+    advantages = walk.get("advantages" if is_shortest else "advantages_over_previous") or ()
     gains, losses = [], []
     for name, _, unit, hazard in _HAZARDS:
         if round(walk[name]) < round(other[name]):
@@ -160,9 +162,9 @@ def _comparison(walk: dict[str, Any], other: dict[str, Any]) -> str:
             losses.append(f"more {hazard}")
     if walk["covered_share"] and walk["exposure"] > other["exposure"]:
         losses.insert(0, "more exposure to crime")
-    elif "less_crime" in walk["advantages"] and "shortest" in other["label"]:
+    elif is_shortest and "less_crime" in advantages:
         gains.insert(0, f"{1 - walk['exposure'] / other['exposure']:.0%} less exposure to crime")
-    elif "safest" in walk["label"] and walk["exposure"] < other["exposure"]:
+    elif {"less_crime", "slightly_less_crime"}.intersection(advantages):
         gains.insert(0, "less exposure to crime")
     loss = f", but {' and '.join(losses)}" if losses else ""
     return (
