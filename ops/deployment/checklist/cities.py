@@ -55,17 +55,19 @@ def crime_data(_: Settings) -> Verdicts:
 
 def maps(_: Settings) -> Verdicts:
     """Name the maps that need a new import to get this release's ratings and places."""
+    from ops.loading.demo import city as demo_city
     from ops.loading.streets.outdated import outdated_maps
 
     with connect() as connection:
         names = outdated_maps(connection)
     for name in names:
         city = shlex.quote(name)
+        command = f"`saferoute cities add {city}` or `saferoute import osm FILE --city {city}`"
         yield (
             "warning",
             f"an earlier release imported the map of {name}, so it lacks the newer ratings, and "
             "step-free walks may pass stiles and raised kerbs: run "
-            f"`saferoute cities add {city}` or `saferoute import osm FILE --city {city}`",
+            + ("`saferoute demo`" if name == demo_city.NAME else command),
         )
 
 

@@ -138,7 +138,7 @@ def import_map(
     title = f"{loaded.name}, {loaded.time_zone}"
     if not loaded.ways_read and loaded.unchanged:
         print_summary(title, {**figures, **loaded.places}, None)
-        echo("This file is already imported, so it was not read again.")
+        echo(f"{file.name} is already imported, so it was not read again.")
         return loaded
     print_summary(
         title,

@@ -98,3 +98,5 @@ def test_maps_of_an_older_importer_are_named(db, town, monkeypatch):
     report = " ".join(run("check").split())
     assert "an earlier release imported the map of Town" in report
     assert "step-free walks may pass stiles" in report
+    db.execute("update core.cities set name = 'Wexbourne'")
+    assert "raised kerbs: run `saferoute demo`" in " ".join(run("check").split())
