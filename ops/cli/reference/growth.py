@@ -31,11 +31,6 @@ def groups() -> dict[str, list[Group]]:
     return tomllib.loads(Path(__file__).with_suffix(".toml").read_text())
 
 
-def tables_of(group: Group) -> list[str]:
-    """Return the names of a group's tables, with their schema."""
-    return [name if "." in name else f"core.{name}" for name in group["tables"].split()]
-
-
 def page() -> str:
     """Return the page's Markdown."""
     found = groups()

@@ -25,10 +25,15 @@ where r.counted <> 'without limit' and (r.expire_with is null or exists (
 """
 
 
+def tables_of(group: growth.Group) -> list[str]:
+    """Return the names of a group's tables, with their schema."""
+    return [name if "." in name else f"core.{name}" for name in group["tables"].split()]
+
+
 def undeclared(db: psycopg.Connection) -> set[str]:
     """Return the tables that growth.toml lacks, and those that it lists without need."""
     groups = [group for kind in growth.groups().values() for group in kind]
-    listed = [name for group in groups for name in growth.tables_of(group)]
+    listed = [name for group in groups for name in tables_of(group)]
     assert len(listed) == len(set(listed))
     return {name for (name,) in db.execute(f"{TABLES} except {EXPIRING}")} ^ set(listed)
 
@@ -47,4 +52,4 @@ def test_the_function_that_is_said_to_empty_a_table_deletes_from_it(
 ) -> None:
     for group in growth.groups()["purged"]:
         [(body,)] = shared_db.execute("select pg_get_functiondef(%s::regproc)", [group["by"]])
-        assert set(growth.tables_of(group)) <= set(re.findall(r"delete from ([\w.]+)", body))
+        assert set(tables_of(group)) <= set(re.findall(r"delete from ([\w.]+)", body))
