@@ -10,7 +10,6 @@ FIRST = {
     "unit and SQL tests": ("unit/", "sql/"),
     "a whole profile, from a route to an answered SOS": (
         "profile/test_playground.py::test_the_visitor_answers_an_alarm[presses",
-        "profile/test_readme.py",
         "profile/test_up.py::test_the_demo_walk_is_watched_and_its_sos_delivered",
         "profile/test_up.py::test_each_role_can_connect_only_to_its_servers",
         "profile/test_up.py::test_status_",
@@ -52,10 +51,10 @@ FIRST = {
         "contract/test_calls_for_help.py",
         "integration/messaging/test_deliveries.py",
     ),
-    "a walk in a browser": ("contract/pages/test_console.py::test_a_user_plans_and_shares_a_walk",),
 }
 """The first tier, by subject. Each entry is the beginning of a test's id below `tests/`."""
 SLOW = (
+    "sql/test_pgtap.py::test_pgtap[crime/",
     "sql/walks/sweep/test_sweep_filter.py",
     "contract/live/test_fuzz.py",
     "unit/operations/test_demo.py",
@@ -63,7 +62,7 @@ SLOW = (
     "unit/project/test_installer.py",
     "unit/web/test_browser_libraries.py",
 )
-"""The files in those folders that take too long for the first tier."""
+"""The tests in those folders that take too long for the first tier."""
 _PREFIXES = tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries)
 TIERS = ("first", "second", "browser", "rest")
 """The second tier consists of the last two, which are parts of `.ci/run`."""
