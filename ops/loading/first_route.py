@@ -166,12 +166,16 @@ def _comparison(walk: dict[str, Any], other: dict[str, Any]) -> str:
         gains.insert(0, f"{1 - walk['exposure'] / other['exposure']:.0%} less exposure to crime")
     elif {"less_crime", "slightly_less_crime"}.intersection(advantages):
         gains.insert(0, "less exposure to crime")
-    loss = f", but {' and '.join(losses)}" if losses else ""
+    loss = f", but {_listed(losses)}" if losses else ""
     return (
         f"The {walk['label'].split()[-1]} walk is {walk['length_m'] - other['length_m']:,.0f} m "
         f"longer than the {other['label'].split(',')[0]} one, and has "
-        f"{' and '.join(gains) or 'no clear advantage'}{loss}."
+        f"{_listed(gains) or 'no clear advantage'}{loss}."
     )
+
+
+def _listed(words: list[str]) -> str:
+    return " and ".join(filter(None, (", ".join(words[:-1]), *words[-1:])))
 
 
 def _trips(conninfo: str, city: City) -> list[dict[str, float]]:
