@@ -255,7 +255,8 @@ function show(alert) {
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
   var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone || alert.silent);
   var doubt = isOutlived(alert) ? words.open_other_alarm : alert.silent && hasWrittenSince(alert) ? words.hiding : words.unconfirmed;
-  put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(alert.silent ? words.hiding : words.next, name) : "");
+  var advice = alert.silent ? words.hiding : (alert.messages || []).length ? words.next_after_message : words.next;
+  put("next", fill(isInDoubt ? doubt : hasAdvice ? advice : "", name));
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
   showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));

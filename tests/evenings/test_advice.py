@@ -97,3 +97,8 @@ def test_the_sms_of_an_sos_says_whether_she_wrote_something(family, by, has_word
     text = read_by("Mum", family.sos(by=by))
     assert "Ana is asking for help." in text
     assert ("Read their message at the link first." in text) == has_words
+
+
+def test_the_call_about_an_sos_says_where_her_words_are(family):
+    call = read_by("Mum", family.sos(by="phone") + family.wait(3), "voice")
+    assert "asking for help. Read their message first, at the link in our text message." in call

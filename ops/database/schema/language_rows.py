@@ -43,6 +43,7 @@ _ADVICE = (
     "words_are_kept",
     "words_are_shown",
     "words_at_link",
+    "words_in_call",
 )
 _Template = tuple[str, str, str | None, str]
 """A message's name, channel, subject and body."""

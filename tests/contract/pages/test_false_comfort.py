@@ -61,6 +61,15 @@ async def test_her_words_after_a_contacts_all_clear_put_it_in_doubt(
     await phone.check(f"wrote-after-the-end-{silent}")
 
 
+async def test_the_advice_to_call_her_yields_to_her_words(town: Town, phone: Phone) -> None:
+    number = settle_in(town, phone.walker)
+    town.call("raise_sos", phone.walker, message="DONT RING he will hear it")
+    await phone.page.goto(town.one(ALARM_LINK, number))
+    await phone.page.get_by_role("button", name="I’ll help").click()
+    await expect(phone.page.locator("#next")).to_contain_text("unless their message warns")
+    await phone.check("advice-after-her-words")
+
+
 async def test_a_contacts_words_put_the_all_clear_in_doubt_too(town: Town, phone: Phone) -> None:
     await open_ended_alert(town, phone, "contact")
     town.database.execute(

@@ -55,7 +55,11 @@ begin
         );
     elsif v_template in ('alert_sos', 'called_again', 'escalated') and p_delivery.channel <> 'email' then
         -- Only an e-mail quotes her words. Unaware of them, a contact might phone a walker who wrote "don't call".
-        v_advice := case when p_alert.message is not null then 'words_at_link' end;
+        v_advice := case
+            when p_alert.message is null then null
+            when p_delivery.channel = 'voice' then 'words_in_call'
+            else 'words_at_link'
+        end;
     end if;
     if p_alert.is_silent and not p_alert.is_drill and p_delivery.kind in ('alert', 'updated', 'contact_wrote') then
         v_advice := 'do_not_call_walker';
