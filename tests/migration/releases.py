@@ -44,6 +44,8 @@ RELEASES = {
     "from ops.loading.streets.command import load",
     "66827cb": "from ops.database.schema.sources import install; "
     "from ops.loading.streets.command import load",
+    "350fa0c": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 NEEDS_RESTART = "9f1e343"

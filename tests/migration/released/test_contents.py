@@ -58,6 +58,12 @@ OPERATORS_OWN = {
         "core.tag_limits",
         "core.tag_meanings",
     ),
+    "350fa0c.dump": (
+        "core.analytics_settings",
+        "core.last_backup",
+        "core.rate_limits",
+        "core.site",
+    ),
 }
 """Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
 EARLIER_RULE = '(alert_positions,"Positions sent during an alert",,"until the alert ends",,f,f)'
