@@ -6,6 +6,7 @@ declare
     v_delivery core.alert_deliveries;
     v_language text;
     v_template text;
+    v_reply core.reply;
     v_answered record;
 begin
     if p_delivery_id is not null then
@@ -25,10 +26,11 @@ begin
         if p_text ~* '^\s*/?stop\s*$' then
             delete from core.contact_messengers as m where m.channel = p_channel and m.address = p_chat;
         elsif p_text !~ '^/' then
+            v_reply := core.read_reply(p_channel, p_chat, p_text, null);
             perform core.lock_walker(m.user_id) from core.contact_messengers as m
             where m.channel = p_channel and m.address = p_chat
             order by m.user_id;
-            v_answered := core.answer_text(p_channel, p_chat, p_text, null);
+            v_answered := core.answer_text(p_channel, p_chat, v_reply, null);
             if v_answered.answer ->> 'result' <> 'unknown' then
                 return core.reply_answer(v_answered.answer, v_answered.delivery_ids);
             end if;

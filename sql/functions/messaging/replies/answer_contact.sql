@@ -1,5 +1,5 @@
 create or replace function core.answer_contact(
-    p_question core.questions, p_event text, p_means text, p_text text, p_at timestamptz
+    p_question core.questions, p_event text, p_means text, p_text text, p_at timestamptz, p_reading core.reading
 ) returns jsonb
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -8,7 +8,6 @@ declare
     v_alert constant core.alerts := core.lock_alert(p_question.alert_id);
     v_content constant jsonb := jsonb_build_object('contact_id', p_question.contact_id, 'means', p_means);
     v_result text;
-    v_meaning text;
     v_is_news boolean;
     v_is_shown boolean;
 begin
@@ -20,9 +19,8 @@ begin
     end if;
     if p_text is not null then
         -- Only a person can tell whether words that we do not know are bad news.
-        v_meaning := core.reply_meaning(p_text, 'contact', p_question.from_name);
-        v_is_news := v_result is null and not core.is_good_news(v_meaning) and v_meaning <> 'reaction'
-            and not core.says_only(p_text, 'contact', '{filler,no,cannot}');
+        v_is_news := v_result is null and not core.is_good_news(p_reading.meaning) and p_reading.meaning <> 'reaction'
+            and not (p_reading.is_courtesy or p_reading.is_refusal);
         if p_question.state = 'waiting' or v_result = 'resumed'
             or v_is_news and p_question.kind = 'all_clear' and ops.may_reopen(v_alert, p_question.contact_id)
         then
@@ -35,7 +33,7 @@ begin
     elsif p_question.kind = 'all_clear' and (p_event in ('explain', 'not_safe') or v_is_shown) then
         return jsonb_build_object('result', 'ended', 'template', case
             when v_is_shown then 'reply_shown_after_end'
-            when core.says_only(p_text, 'contact', '{filler}') then 'reply_ended'
+            when p_reading.is_courtesy then 'reply_ended'
             when ops.may_reopen(v_alert, p_question.contact_id) then 'reply_may_reopen' else 'reply_ended_unheard'
         end);
     elsif p_question.state = 'closed' then
@@ -97,7 +95,8 @@ begin
 end
 $$;
 
-comment on function core.answer_contact(core.questions, text, text, text, timestamptz) is
+comment on function core.answer_contact(core.questions, text, text, text, timestamptz, core.reading) is
 'Applies the event of core.answers that a contact''s text, key or button is, and returns our answer. p_means is the '
-'channel, p_text is null for a key, and p_at is the time of a text that was found late.';
-grant execute on function core.answer_contact(core.questions, text, text, text, timestamptz) to saferoute_tasks;
+'channel, p_text and its p_reading are null for a key, and p_at is the time of a text that was found late.';
+grant execute on function core.answer_contact(core.questions, text, text, text, timestamptz, core.reading)
+to saferoute_tasks;

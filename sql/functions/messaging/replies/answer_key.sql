@@ -29,7 +29,7 @@ begin
             when core.has_acknowledged(v_alert, p_delivery.contact_id) then 'acknowledged' else 'outdated'
         end);
     end if;
-    return core.answer_contact(v_question, v_event, p_delivery.channel, null, null);
+    return core.answer_contact(v_question, v_event, p_delivery.channel, null, null, null);
 end
 $$;
 

@@ -4,19 +4,22 @@ set search_path = core, public, pg_temp
 set jit = off
 as $$
 declare
-    v_length constant integer := regexp_count(core.reply_words(p_text), ' ');
+    -- A damaged character (U+FFFD) beside a word must not hide a cry.
+    v_text constant text := replace(p_text, U&'\fffd', ' ');
+    v_length constant integer := regexp_count(core.reply_words(v_text), ' ');
     v_found record;
 begin
-    with phrases as materialized (select p.* from core.phrases_in(p_text, p_sender, p_name) as p),
+    with phrases as (
+        select
+            p.*,
+            max(upper(p.span)) filter (where p.meaning not in ('help', 'own_help')) over (
+                order by lower(p.span) asc, upper(p.span) desc groups between unbounded preceding and 1 preceding
+            ) as covered_until
+        from core.phrases_in(v_text, p_sender, p_name) as p
+    ),
 
-    meant as (
-        -- "Help" is no cry within "I don't need help".
-        select p.* from phrases as p
-        where not exists (
-            select from phrases as o
-            where o.meaning not in ('help', 'own_help') and o.span @> p.span and o.span <> p.span
-        )
-    )
+    -- "Help" is no cry within "I don't need help".
+    meant as (select p.* from phrases as p where coalesce(p.covered_until < upper(p.span), true))
 
     select
         bool_or(m.meaning in ('help', 'own_help')) as has_cry,

@@ -1,4 +1,4 @@
-create or replace function core.match_reply(p_channel text, p_from text, p_text text, p_at timestamptz)
+create or replace function core.match_reply(p_channel text, p_from text, p_reply core.reply, p_at timestamptz)
 returns table (question core.questions, sender text, meaning text, event text, is_match boolean, is_mentioned boolean)
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -26,7 +26,7 @@ begin
                 else 6
             end as rank
         from core.open_questions(p_channel, p_from, p_at) as o
-        cross join core.reply_to(o.question, o.sender, p_text) as r
+        cross join core.reply_to(o.question, o.sender, p_reply) as r
         cross join lateral (
             -- A reply ends something only if it would do so for every question that it may have been written for.
             select t.event, t.rank
@@ -45,7 +45,7 @@ begin
 end
 $$;
 
-comment on function core.match_reply(text, text, text, timestamptz) is
+comment on function core.match_reply(text, text, core.reply, timestamptz) is
 'Matches a text with its sender''s open questions. Returns all of them, the best first, each with the event that the '
 'text would be. is_match marks those that fit equally well.';
-grant execute on function core.match_reply(text, text, text, timestamptz) to saferoute_tasks;
+grant execute on function core.match_reply(text, text, core.reply, timestamptz) to saferoute_tasks;

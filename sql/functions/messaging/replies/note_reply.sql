@@ -7,6 +7,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_checksum constant smallint := hashtext(concat(p_from, p_text)) % 32768;
+    v_reply core.reply;
     v_is_keyword boolean;
     v_has_missed_alarm boolean;
     v_answer jsonb;
@@ -25,6 +26,7 @@ begin
         end if;
     end if;
 
+    v_reply := core.read_reply('sms', p_from, p_text, p_at);
     -- This call also locks the walkers.
     v_is_keyword := core.withdraw_by_reply(p_from, p_text, p_to);
     v_has_missed_alarm := core.resend_to_number(p_from);
@@ -33,7 +35,7 @@ begin
     end if;
 
     select a.answer, a.delivery_ids into v_answer, v_delivery_ids
-    from core.answer_text('sms', p_from, p_text, p_at) as a;
+    from core.answer_text('sms', p_from, v_reply, p_at) as a;
     -- We do not say that there is no alarm while one is on its way to the sender.
     if v_answer is null or v_has_missed_alarm and v_answer ->> 'result' in ('unknown', 'ended') then
         return null;

@@ -7,6 +7,7 @@ declare
     v_private_link constant text := '(https?://\S*)?/(alert|check-in|watch|contact|safety)(\?home)?#[\w-]{20,}'
         '|(https?://\S*#|(?<![^\s("“#]))[\w-]{43}(?![\w-])';
     v_quote text[];
+    v_beginnings text[];
     v_start integer;
     v_notice_at integer;
 begin
@@ -15,10 +16,15 @@ begin
     for v_quote in
         select regexp_matches(p_text, '(["“„«‘][\s\u00a0\u202f]*([^"“”»]{12,})(?:["“”»’]|…$))', 'g')
     loop
+        if v_beginnings is null then
+            v_beginnings := array(
+                select distinct substring(t.body from '^[^{.]{9,30}\.?') from core.message_templates as t
+                where t.channel = 'sms'
+            );
+        end if;
         if exists (select from core.emergency_phrases as e where strpos(v_quote[2], e.phrase) > 0) or exists (
-            select from core.message_templates as t
-            cross join substring(t.body from '^[^{.]{9,30}\.?') as b (beginning)
-            where t.channel = 'sms' and starts_with(v_quote[2], b.beginning)
+            select from unnest(v_beginnings) as b (beginning)
+            where starts_with(v_quote[2], b.beginning)
                 -- Somebody may have said the same words, unless they are our name or the phone has cut them off.
                 and (b.beginning like '%: ' or v_quote[1] ~ '(…|\.\.\.)\W*$')
         ) then

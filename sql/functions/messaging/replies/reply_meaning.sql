@@ -3,17 +3,21 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- No word has a letter three times, so "helllp" and "I felll" are read with one, and then with two.
+    -- No word has a letter three times, so "helllp" and "I felll" are read with one, and then with two. The second
+    -- attempt also joins a word that a damaged character has cut.
+    v_plain constant text := lower(p_text);
     v_cry constant text := coalesce(
         core.cry_in(p_text, p_sender, p_name),
-        core.cry_in(nullif(regexp_replace(p_text, '([a-z])\1\1+', '\1\1', 'gi'), p_text), p_sender, p_name)
+        core.cry_in(nullif(core.shortened_runs(replace(v_plain, U&'\fffd', ''), 2), v_plain), p_sender, p_name)
     );
     v_whole constant text := core.whole_reply_meaning(p_text, p_sender, p_name);
     v_quotes_us constant boolean := strpos(p_text, '“…”') > 0;
     v_clauses text[];
     v_has_cry boolean;
 begin
-    select array_agg(c.meaning), bool_or(v_cry is not null and core.cry_in(c.clause, p_sender, p_name) is not null)
+    select
+        array_agg(c.meaning),
+        bool_or(v_cry is not null and v_whole is not null and core.cry_in(c.clause, p_sender, p_name) is not null)
     into v_clauses, v_has_cry
     from core.reply_clauses(p_text, p_sender, p_name) as c;
 

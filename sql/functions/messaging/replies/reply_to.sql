@@ -1,13 +1,14 @@
 create or replace function core.reply_to(
-    p_question core.questions, p_sender text, p_text text, out meaning text, out is_named boolean,
+    p_question core.questions, p_sender text, p_reply core.reply, out meaning text, out is_named boolean,
     out is_mentioned boolean
 ) returns record
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_words constant text := core.reply_key(p_text);
+    v_words constant text := p_reply.key;
     v_name constant text := p_question.from_name;
+    v_reading constant core.reading := core.reading_of(p_reply, p_sender, v_name, false);
     v_first_name constant text := nullif(core.reply_key(split_part(v_name, ' ', 1)), '');
     -- What the reply meant about which we have asked whom it concerns.
     v_asked constant text := (
@@ -18,11 +19,10 @@ declare
         limit 1
     );
 begin
-    meaning := core.reply_meaning(p_text, p_sender, v_name);
+    meaning := v_reading.meaning;
     -- "HOME 4711" means the same as "HOME", whichever code she has typed.
-    if meaning = 'unclear' and p_sender = 'walker' and core.has_cancel_code(p_question.user_id) then
-        select coalesce(min(m.meaning) filter (where core.is_good_news(m.meaning)), 'unclear') into meaning
-        from core.whole_reply_meaning(regexp_replace(p_text, '\m[0-9]{4,8}\M', ''), p_sender, null) as m (meaning);
+    if core.is_good_news(v_reading.meaning_without_code) and core.has_cancel_code(p_question.user_id) then
+        meaning := v_reading.meaning_without_code;
     end if;
     is_mentioned := (strpos(' ' || v_words, ' ' || v_first_name) > 0) is true;
     is_named := is_mentioned and (v_asked = meaning and p_question.state = 'waiting' or meaning = 'missing');
@@ -34,13 +34,12 @@ begin
         is_named := v_asked not in ('unclear', 'help'); -- We have not kept those words, and need them again.
         is_mentioned := is_named;
     elsif is_named is not true and strpos(v_words, rtrim(v_first_name)) > 0 then
-        is_named := core.whole_reply_meaning(p_text, p_sender, v_name) = meaning
-            and core.whole_reply_meaning(p_text, p_sender, null) is null;
+        is_named := v_reading.is_named;
     end if;
 end
 $$;
 
-comment on function core.reply_to(core.questions, text, text) is
+comment on function core.reply_to(core.questions, text, core.reply) is
 'Returns what a text means as a reply to one question. is_named says that it is certainly about that question''s '
 'walker, and is_mentioned only that it contains her name.';
-grant execute on function core.reply_to(core.questions, text, text) to saferoute_tasks;
+grant execute on function core.reply_to(core.questions, text, core.reply) to saferoute_tasks;

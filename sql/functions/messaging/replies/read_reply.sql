@@ -1,0 +1,30 @@
+create or replace function core.read_reply(p_channel text, p_from text, p_text text, p_at timestamptz)
+returns core.reply
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_reply core.reply;
+begin
+    v_reply.words := coalesce(core.own_words(p_text), '');
+    v_reply.key := core.reply_key(v_reply.words);
+    select c.codes, c.is_bare into v_reply.codes, v_reply.has_bare_code from core.possible_codes(v_reply.words) as c;
+    v_reply.masked := core.masked(v_reply.words, v_reply.codes);
+    v_reply.readings := array(
+        select core.read_words(w.words, s.sender, s.from_name, w.is_masked)
+        from (
+            select distinct o.sender, (o.question).from_name
+            from core.open_questions(p_channel, p_from, coalesce(p_at, clock_timestamp())) as o
+        ) as s
+        cross join (values (v_reply.words, false), (v_reply.masked, true)) as w (words, is_masked)
+        where not w.is_masked or w.words <> v_reply.words
+    );
+    return v_reply;
+end
+$$;
+
+comment on function core.read_reply(text, text, text, timestamptz) is
+'Reads a text from a number or chat, in time that grows with its length. Call it before any walker is locked, because '
+'her SOS would wait for it. Returns the sender''s own words, their core.reply_key, their core.possible_codes, the '
+'words with all of those masked, and a reading of both for each role that the sender has.';
+grant execute on function core.read_reply(text, text, text, timestamptz) to saferoute_tasks;
