@@ -70,7 +70,9 @@ class AccessRoutes(AuthRoutes):
         user_id = caller.user_id or ""
         given = await self._given(request, *ADDRESS, "password", "new_password", "keep_contacts")
         address = given.address().text if given.has(*ADDRESS) else None
-        new_password = given.new_password("new_password") if given.has("new_password") else None
+        new_password = (
+            await given.new_password("new_password") if given.has("new_password") else None
+        )
         contacts = given.ids("keep_contacts")
         known = await self._confirm(request, caller, given)
         if known is None and new_password is not None:
@@ -98,7 +100,7 @@ class AccessRoutes(AuthRoutes):
         token, device = given.token(), given.device()
         await self._admit(request)
         user_id = str((await self._sql(request, _PREVIEW, token))["user_id"])
-        new_hash = await self._passwords.hash(given.new_password())
+        new_hash = await self._passwords.hash(await given.new_password())
         async with self._ending_sessions(user_id):
             await self._sql(request, "select auth.undo_change($1, $2)", token, new_hash)
         session = await self._sessions().begin(user_id, device)

@@ -61,7 +61,7 @@ class Auth(AccountRoutes, AccessRoutes):
 
     async def _sign_up(self, request: Request) -> Response:
         given = await self._given(request, *ADDRESS, "code", "password", "language", "device")
-        address, password = given.address(), given.new_password()
+        address, password = given.address(), await given.new_password()
         language, device = given.language(), given.device()
         sessions = self._sessions()
         await self._admit(request, address.text)
@@ -126,7 +126,7 @@ class Auth(AccountRoutes, AccessRoutes):
 
     async def _reset_password(self, request: Request) -> Response:
         given = await self._given(request, *ADDRESS, "code", "password")
-        address, password = given.address(), given.new_password()
+        address, password = given.address(), await given.new_password()
         # Count resets apart from sign-ins, so that wrong passwords cannot block the owner's reset.
         await self._admit(request, f"reset {address.text}")
         code = await self._checked_code(request, "reset_password", address, given)

@@ -1,5 +1,6 @@
 """The request body of `/auth` routes: a JSON object of strings, each validated on access."""
 
+import asyncio
 import contextlib
 import re
 from typing import Any
@@ -93,10 +94,10 @@ class Form:
             raise self._contents.error("SR045", how_to_write)
         return address
 
-    def new_password(self, name: str = "password") -> str:
+    async def new_password(self, name: str = "password") -> str:
         """Return a new password, rejecting a weak one."""
         password = self.text(name)
-        weakness = passwords.weakness(password)
+        weakness = await asyncio.to_thread(passwords.weakness, password)
         if weakness:
             raise self._contents.error("SR044", weakness)
         return password

@@ -52,7 +52,7 @@ class AccountRoutes(AuthRoutes):
         caller = await self._caller(request)
         user_id = caller.user_id or ""
         given = await self._given(request, "password", "new_password")
-        password, new_password = given.text("password"), given.new_password("new_password")
+        password, new_password = given.text("password"), await given.new_password("new_password")
         old_hash = await self._check_password(request, caller, password)
         async with self._ending_sessions(user_id, but=caller.session_id):
             new_hash = await self._passwords.hash(new_password)

@@ -19,23 +19,12 @@ SHORTEST, LONGEST = 10, 256
 """The minimum and maximum password length, in characters."""
 _WAITING = 40
 """The maximum number of queued hashes per thread."""
-_COMMON_TEXT = """
-1234567890 0123456789 12345678910 123456789a 123456789q 1234567891 0987654321 9876543210
-12345123451 1234512345 1212121212 1231231231 123123123123 1122334455 11223344556 147258369147
-qwertyuiop qwerty1234 qwerty12345 qwerty123456 1qaz2wsx3edc 1q2w3e4r5t 1q2w3e4r5t6y q1w2e3r4t5
-q1w2e3r4t5y6 qazwsxedc1 qazwsxedcrfv asdfghjkl1 asdfghjkl; zxcvbnm123 qwertyuiop123 abcdefghij
-abcdefghijk abcd123456 abcdef1234 abc1234567 a123456789 aa12345678 a1b2c3d4e5 password12
-password123 password1234 password12345 password01 password11 password99 passw0rd123 p@ssw0rd123
-p@ssword123 mypassword passwordpassword changeme123 letmein123 letmein1234 welcome123
-welcome1234 iloveyou12 iloveyou123 iloveyou1234 sunshine123 princess123 football123 baseball123
-basketball liverpool1 manchester chocolate1 superman123 michael123 charlie123 jennifer1
-dragon12345 master1234 monkey1234 trustno1234 starwars123 computer123 internet123 administrator
-admin12345 admin123456 administrator1 adminadmin rootroot12 testtest12 test123456 testing123
-guest12345 user123456 secret1234 login12345 access1234 hello12345 helloworld hello123456
-qwerty7890 zaq12wsx34 zaq1zaq1zaq1 google1234 facebook12 facebook123 samsung123 pokemon123
-saferoute1 saferoute123 saferoutesaferoute
+_LONGEST_JUDGED = 24
+"""The length up to which zxcvbn judges a password. It takes a millisecond for an ordinary one, but
+0.2 s for 24 symbols, and more for longer ones.
 """
-_COMMON = frozenset(_COMMON_TEXT.split())
+_LEAST_SCORE = 2
+"""The score that zxcvbn gives a password which takes a million guesses."""
 _Result = TypeVar("_Result")
 
 
@@ -100,9 +89,19 @@ def weakness(password: str) -> str | None:
         return f"The password must have at least {SHORTEST} characters."
     if length > LONGEST:
         return f"The password must have at most {LONGEST} characters."
-    if password.casefold() in _COMMON or len(set(password)) == 1:
+    if _is_common(_normal(password)):
         return "The password is too easy to guess. Choose a less common one."
     return None
+
+
+def _is_common(password: str) -> bool:
+    """Return whether this is a common password, a slight variation of one, or a simple pattern."""
+    if len(password) > _LONGEST_JUDGED:
+        return len(set(password)) == 1
+    from zxcvbn import zxcvbn  # Its lists take 15 MB, which the lane for alarms never needs.
+
+    score: int = zxcvbn(password, user_inputs=["saferoute"])["score"]
+    return score < _LEAST_SCORE
 
 
 def _normal(password: str) -> str:

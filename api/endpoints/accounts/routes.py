@@ -112,7 +112,7 @@ class AuthRoutes:
         """Return the rate-limit class of the request's path. Only the first two segments count, so
         `/auth/sessions/{id}` has the class of `/auth/sessions`.
         """
-        path = "/".join(request.url.path.split("/")[:3])
+        path = "/".join(request.scope["path"].split("/")[:3])
         return self._catalogue.contents.path_classes.get(path, "writes")
 
     async def _admit(

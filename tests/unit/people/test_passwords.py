@@ -90,6 +90,8 @@ async def test_hashing_is_refused_when_its_queue_is_full(
         ("ab" * 128 + "a", False),
         ("1234567890", False),
         ("Password1234", False),
+        *(("Password123!", False), ("P@ssw0rd2024", False), ("1qaz2wsx3edc", False)),
+        *(("saferoute123", False), ("basketball", False), ("y" * 200, False)),
         ("aaaaaaaaaaaa", False),
     ],
 )
