@@ -69,6 +69,7 @@ EVERYWHERE = {
     "notification_endpoints": 1,
     "trackers": 1,
     "left_trackers": 1,
+    "phone_clocks": 1,
     "early_cancellations": 1,
     "idempotency_keys": 1,
     "users": 1,
@@ -284,6 +285,10 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
     db.execute(
         """insert into core.left_trackers (tracker_id, user_id, geom, noted_at)
         values (gen_random_uuid(), %s, st_point(-1.99, 51.21, 4326), now())""",
+        [user_id],
+    )
+    db.execute(
+        "select core.follow_clock(%s, gen_random_uuid(), now() - interval '1 hour', now(), null)",
         [user_id],
     )
     db.execute(

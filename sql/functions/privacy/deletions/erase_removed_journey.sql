@@ -18,6 +18,7 @@ begin
     delete from core.journey_events as e where e.journey_id = p_journey_id;
     delete from core.watches as w where w.journey_id = p_journey_id;
     delete from core.point_quarantine as q where q.journey_id = p_journey_id;
+    delete from core.phone_clocks as c where c.source_id = p_journey_id;
     if to_regclass('core.manual_rows') is not null then
         delete from core.manual_rows as m where m.user_id = v_journey.user_id and m.row_key ->> 'journey_id' = p_journey_id::text;
     end if;

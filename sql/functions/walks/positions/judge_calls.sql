@@ -1,6 +1,7 @@
 create or replace function core.judge_calls(
     p_user_ids uuid[], p_calls json, p_times tstzmultirange, out points core.uploaded_point[],
-    out widening core.uploaded_point[], out newest core.uploaded_point[], out urgent_ids uuid[], out has_late boolean
+    out widening core.uploaded_point[], out newest core.uploaded_point[], out urgent_ids uuid[], out has_late boolean,
+    out doubted core.uploaded_point[]
 ) returns record
 language plpgsql stable parallel safe security invoker
 as $$
@@ -25,6 +26,7 @@ begin
             p.speed_mps,
             p.accuracy_m,
             p.battery_pct,
+            k.correction is not null or core.is_clock_in_doubt(p.recorded_at, now(), j.queued) as is_doubted,
             l.geom as live_geom,
             l.recorded_at as live_at,
             l.accuracy_m as live_accuracy_m,
@@ -40,7 +42,9 @@ begin
             json_to_recordset(p_calls) as (journey_id uuid, points json), unnest(p_user_ids)
         ) with ordinality as c (journey_id, points, user_id, nth)
         cross join lateral (
-            select i.ended_at, i.points_from, i.points_until, i.cells, st_x(i.origin) as lon, st_y(i.origin) as lat
+            select
+                i.ended_at, i.points_from, i.points_until, i.cells, st_x(i.origin) as lon, st_y(i.origin) as lat,
+                core.queued_in_walk(i.created_at, i.points_until) as queued
             from core.journeys as i
             where
                 i.journey_id = c.journey_id and i.erasing_since is null and i.clock_ahead_by is null
@@ -54,9 +58,13 @@ begin
             where i.journey_id = c.journey_id
             offset 0
         ) as l on true
+        left join lateral (
+            select i.correction from core.phone_clocks as i where i.source_id = c.journey_id offset 0
+        ) as k on true
         cross join lateral core.read_points(c.points) as p
         -- core.record_points adds the positions of a walker with an open alert to that alert.
         where not exists (select from core.alerts as a where a.user_id = c.user_id and a.ended_at is null offset 0)
+            and coalesce(k.correction, '0') = '0'
         order by c.journey_id, p.recorded_at
     loop
         if v_row.journey_id is distinct from v_journey_id then
@@ -82,6 +90,13 @@ begin
         if (v_point.cell = any(v_row.known_cells)) is not true then
             widening := array_append(widening, v_point);
         end if;
+        -- Only a journey's newest point, which comes last, says anything about the phone's clock.
+        if doubted[cardinality(doubted)].journey_id = v_journey_id then
+            doubted := case when cardinality(doubted) > 1 then trim_array(doubted, 1) end;
+        end if;
+        if v_row.is_doubted then
+            doubted := array_append(doubted, v_point);
+        end if;
         if core.is_urgent_point(v_row.battery_pct, v_row.recorded_at - now()) then
             urgent_ids := array_append(urgent_ids, v_journey_id);
         end if;
@@ -104,6 +119,7 @@ begin
         points := (select array_agg(p) from unnest(points) as p where p.journey_id <> all(v_unusual_ids));
         widening := (select array_agg(p) from unnest(widening) as p where p.journey_id <> all(v_unusual_ids));
         newest := (select array_agg(p) from unnest(newest) as p where p.journey_id <> all(v_unusual_ids));
+        doubted := (select array_agg(p) from unnest(doubted) as p where p.journey_id <> all(v_unusual_ids));
         urgent_ids := (select array_agg(u) from unnest(urgent_ids) as u where u <> all(v_unusual_ids));
     end if;
 end
@@ -113,5 +129,6 @@ comment on function core.judge_calls(uuid[], json, tstzmultirange) is
 'Returns the points of many api.record_points calls, in the order of journey and time. It omits all points of a '
 'journey that needs special handling (see core.record_points_together) or has a point outside p_times. widening has '
 'the points on a new day or in a new cell, newest those to show to watchers, and urgent_ids the journeys for '
-'core.note_urgent_walks. has_late is true if a point is no newer than its live position.';
+'core.note_urgent_walks. has_late is true if a point is no newer than its live position. doubted has the newest '
+'point of each journey for core.follow_clock.';
 grant execute on function core.judge_calls(uuid[], json, tstzmultirange) to saferoute_ingest;

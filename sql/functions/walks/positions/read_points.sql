@@ -22,7 +22,8 @@ select
     p.lat,
     case when p.speed_mps between 0 and 1000 then p.speed_mps end,
     -- Clamp an accuracy that is out of range instead of making it null, because a null accuracy counts as good.
-    case when p.accuracy_m < 0 then -1 when p.accuracy_m > 1000000 then 1000000 else p.accuracy_m end,
+    -- NaN is a phone's way to say that it does not know.
+    case when p.accuracy_m < 0 then -1 when p.accuracy_m <> 'NaN' then least(p.accuracy_m, 1000000) end,
     case
         when p.battery_pct between 1 and 100 then p.battery_pct
         -- Convert a fraction to per cent, because browsers and iOS report the charge as a fraction.

@@ -13,8 +13,8 @@ declare
     v_ahead_by interval;
     v_ahead_at timestamptz;
     v_points integer;
-    v_readable json := p_points;
-    v_storable json := p_points;
+    v_readable json;
+    v_storable json;
     v_unreadable bigint [];
     v_times tstzmultirange;
     v_found_times tstzmultirange;
@@ -25,6 +25,11 @@ declare
     v_quarantined json := '[]';
 begin
     v_points := core.count_points(p_points);
+    p_points := core.retimed_points(
+        p_user_id, p_journey_id, p_points, p_now, core.queued_in_walk(v_journey.created_at, v_journey.points_until)
+    );
+    v_readable := p_points;
+    v_storable := p_points;
     if not core.is_place(st_x(v_journey.origin), st_y(v_journey.origin)) then
         v_journey := core.adopt_origin(v_journey, p_points);
     end if;

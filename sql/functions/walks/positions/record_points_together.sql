@@ -70,11 +70,14 @@ begin
     if v_judged.urgent_ids is not null then
         perform core.note_urgent_walks(v_judged.urgent_ids);
     end if;
+    if v_judged.doubted is not null then
+        perform core.follow_clock(p.user_id, p.journey_id, p.recorded_at, now(), null) from unnest(v_judged.doubted) as p;
+    end if;
     return v_answers;
 end
 $$;
 
 comment on function core.record_points_together(uuid[], json) is
-'Runs many small api.record_points calls in one transaction. p_calls is an array of their JSON bodies, and p_user_ids gives the caller of each. Returns each call''s response as JSON text. If a call has no new point or needs special handling, its response is null and none of its points is stored; the API then runs it through api.record_points. Special handling is needed for another user''s journey, a walker with an open alert, a point to quarantine, two points with the same time, an implausible jump, a fast clock and input that cannot be parsed. An unusual point also affects the other calls for its journey. The new live positions are appended to the setting response.publications, as core.publish does. The function is SECURITY DEFINER because row security can check only one user at a time. That is safe for three reasons. Its owner, saferoute_ingest, may only add points, extend a journey''s recorded days and cells, and update live positions. Only the API may call it, and the API can act as any user anyway. And each call can reach only a journey of its own user.';
+'Runs many small api.record_points calls in one transaction. p_calls is an array of their JSON bodies, and p_user_ids gives the caller of each. Returns each call''s response as JSON text. If a call has no new point or needs special handling, its response is null and none of its points is stored; the API then runs it through api.record_points. Special handling is needed for another user''s journey, a walker with an open alert, a point to quarantine, two points with the same time, an implausible jump, a clock that must be corrected and input that cannot be parsed. An unusual point also affects the other calls for its journey. The new live positions are appended to the setting response.publications, as core.publish does. The function is SECURITY DEFINER because row security can check only one user at a time. That is safe for three reasons. Its owner, saferoute_ingest, may only add points, extend a journey''s recorded days and cells, update live positions and note phones'' clocks. Only the API may call it, and the API can act as any user anyway. And each call can reach only a journey of its own user.';
 alter function core.record_points_together(uuid[], json) owner to saferoute_ingest;
 grant execute on function core.record_points_together(uuid[], json) to authenticator;

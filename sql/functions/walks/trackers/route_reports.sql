@@ -13,7 +13,7 @@ begin
     with reports as materialized (
         select
             r.nth, r.format, t.tracker_id, t.user_id, p.newest_at,
-            case when f.user_id is not null and s.is_hers then json_build_object('user_id', f.user_id, 'points', r.points, 'until', f.until) end as followed,
+            case when f.user_id is not null and s.is_hers then json_build_object('user_id', f.user_id, 'points', c.points, 'until', f.until) end as followed,
             coalesce(r.format <> coalesce(t.format, ''), false) as is_new_format,
             case when p.points is not null and s.is_hers then json_build_object('journey_id', j.journey_id, 'points', p.points) end as call,
             case
@@ -30,7 +30,7 @@ begin
         left join lateral (
             -- OFFSET 0 forces one index lookup per message. Without it, the planner could choose a hash join that reads
             -- all trackers.
-            select i.tracker_id, i.user_id, i.format, i as tracker, i.last_heard_at, i.last_heard_at - i.last_position_at as lag
+            select i.tracker_id, i.user_id, i.format, i as tracker
             from core.trackers as i where i.digest = r.digest offset 0
         ) as t on true
         -- Find the owner's open alert. A key that was removed during the alert still serves that alert.
@@ -46,23 +46,29 @@ begin
         ) as f on true
         left join lateral core.tracked_journey(t.user_id) as j on true
         cross join lateral (
+            -- These conditions only spare a punctual tracker the call.
+            select case
+                when t.tracker_id is not null and (
+                    not core.is_punctual((r.points -> -1 ->> 'recorded_at')::timestamptz, now())
+                    or exists (select from core.phone_clocks as k where k.source_id = t.tracker_id offset 0)
+                ) then core.retimed_points(
+                    t.user_id, t.tracker_id, r.points, now(),
+                    case when j.journey_id is not null then tstzrange(j.started_at, null) end
+                )
+                else r.points
+            end as points
+            offset 0
+        ) as c
+        cross join lateral (
             select
                 -- Accept points from up to a minute before the walk began, because the phone's clock may be a little
-                -- slow. It is known to be slower if the last message was as late as this one, unlike in a backlog.
-                json_agg(e.point) filter (where e.recorded_at >= j.started_at - interval '1 minute' - e.slow_by) as points,
+                -- slow.
+                json_agg(a.point) filter (where e.recorded_at >= j.started_at - interval '1 minute') as points,
                 max(e.recorded_at) as newest_at
-            from (
-                select a.point, c.recorded_at, case
-                    when t.last_heard_at < now() - interval '10 seconds' and t.lag < interval '10 minutes'
-                        and now() - c.recorded_at - t.lag between '-5 seconds' and '5 seconds' then t.lag
-                    else '0'
-                end as slow_by
-                from json_array_elements(r.points) as a (point), cast(a.point ->> 'recorded_at' as timestamptz) as c (recorded_at)
-                offset 0
-            ) as e
+            from json_array_elements(c.points) as a (point), cast(a.point ->> 'recorded_at' as timestamptz) as e (recorded_at)
         ) as p
         cross join lateral (
-            select t.user_id is null or p.points is null and f.user_id is null or core.is_with_walker(t.tracker, j.journey_id, r.points) as is_hers
+            select t.user_id is null or p.points is null and f.user_id is null or core.is_with_walker(t.tracker, j.journey_id, c.points) as is_hers
             offset 0
         ) as s
     ),
@@ -95,6 +101,6 @@ end
 $$;
 
 comment on function core.route_reports(bytea[], text[], boolean[], json) is
-'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points too (core.add_alert_positions). Neither gets those of a tracker that is not with her (core.is_with_walker). All other points are discarded, not quarantined.';
+'Assigns the messages of tracker apps to journeys, corrects their times (core.retimed_points), and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points too (core.add_alert_positions). Neither gets those of a tracker that is not with her (core.is_with_walker). All other points are discarded, not quarantined.';
 alter function core.route_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
 grant execute on function core.route_reports(bytea[], text[], boolean[], json) to authenticator;

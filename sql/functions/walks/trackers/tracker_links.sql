@@ -13,7 +13,9 @@ with settings as (
             'deviceId', 'phone', 'tid', 'sr', 'monitoring', 2, 'locatorInterval', 30,
             -- With a higher value, an iPhone at rest repeats its last position with the old time, and looks silent.
             'locatorDisplacement', 0,
-            'moveModeLocatorInterval', 15
+            'moveModeLocatorInterval', 15,
+            -- The app must not discard a poor position, which is better than none.
+            'ignoreInaccurateLocations', 0
         )::text as owntracks
 )
 

@@ -57,6 +57,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'not exists (select from core.contacts as c where c.contact_id = t.contact_id and c.address = t.contact_address and c.state = ''accepted'' offset 0)
         and not exists (select from core.alert_recipients as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
 ),
+('phone_clocks', '{core.phone_clocks}', 'How far a phone''s clock is wrong', '1 day', 'after its last position', 'heard_at < $1'),
 ('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= now()'),
 ('trackers', '{core.trackers}', 'Tracker apps, and when each was last heard', '90 days', 'after the person has removed them', 'revoked_at < $1');
 

@@ -52,7 +52,7 @@ create table if not exists core.journey_points (
 ) partition by range (recorded_at);
 comment on table core.journey_points is 'Positions of walks, partitioned by day, each day by geohash region; kept 30 days.';
 comment on column core.journey_points.journey_id is 'The walk to which the position belongs.';
-comment on column core.journey_points.recorded_at is 'When the position was recorded, by the phone''s clock. It is corrected if that clock was more than 30 seconds ahead.';
+comment on column core.journey_points.recorded_at is 'When the position was recorded, by the phone''s clock. It is corrected if that clock was known to be wrong.';
 comment on column core.journey_points.geom is 'The position, WGS 84.';
 comment on column core.journey_points.speed_mps is 'Speed in metres per second, as reported by the phone.';
 comment on column core.journey_points.accuracy_m is 'Accuracy in metres, as reported by the phone; -1 if it marked the fix as invalid.';

@@ -38,7 +38,8 @@ select is(tests.reply('+442079460100', 'Yes, I am home. Thanks'), 'walk_ended', 
 select api.add_tracker(tests.id(60), 'Phone');
 select api.start_journey(tests.id(61), -1.99, 51.21);
 reset role;
-update core.trackers set last_heard_at = now() - interval '30 seconds', last_position_at = now() - interval '330 seconds';
+select core.follow_clock(t.user_id, t.tracker_id, a.at - interval '5 minutes', a.at, null)
+from core.trackers as t, generate_series(now() - interval '1 minute', now() - interval '30 seconds', '30 seconds') as a (at);
 select core.store_reports(array[digest], '{osmand}', '{f}', json_build_array(json_build_array(json_build_object(
     'recorded_at', now() - interval '5 minutes', 'lon', -1.99, 'lat', 51.21
 )))) from core.trackers;

@@ -35,15 +35,10 @@ begin
             then p_journey.clock_ahead_by
         else date_trunc('second', ahead_at - p_now) + interval '1 second'
     end;
-    select json_agg(json_build_object(
-        'recorded_at', case when p.recorded_at between v_since and ahead_at then p.recorded_at - ahead_by else p.recorded_at end,
-        'lon', p.lon, 'lat', p.lat, 'speed_mps', p.speed_mps, 'accuracy_m', p.accuracy_m, 'battery_pct', p.battery_pct
-    ) order by p.nth)
-    into points
-    from core.read_points(p_points) as p;
+    points := core.moved_points(p_points, p_points, tstzrange(v_since, ahead_at, '[]'), -ahead_by);
 end
 $$;
 
 comment on function core.correct_clock(core.journeys, json, timestamptz) is
-'Corrects a batch of points from a phone whose clock is fast, by moving future timestamps back to the batch''s arrival time. The batch must be parseable. Returns the corrected batch, the size of the correction, which may be zero, and the newest timestamp as it was sent. Without the correction, a position from the future would count as the newest and hide all later positions until that time arrived.';
+'Corrects a batch of points from a phone whose clock is fast, by moving future timestamps back to the batch''s arrival time. The batch must be parseable. Returns the corrected batch, the size of the correction, which may be zero, and the newest timestamp as it was sent. Without the correction, a position from the future would count as the newest and hide all later positions until that time arrived. A clock that is behind, or too far ahead for core.accepted_times, cannot be told from one batch, and is left to core.follow_clock.';
 grant execute on function core.correct_clock(core.journeys, json, timestamptz) to saferoute_api;

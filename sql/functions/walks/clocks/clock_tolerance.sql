@@ -5,5 +5,5 @@ select interval '30 seconds'
 $$;
 
 comment on function core.clock_tolerance() is
-'Returns how far in the future a position''s time may be before it is corrected. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns how far a position''s time may be from its arrival before we doubt the phone''s clock. The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.clock_tolerance() to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

@@ -1,0 +1,55 @@
+create or replace function core.follow_clock(
+    p_user_id uuid, p_source_id uuid, p_newest_at timestamptz, p_now timestamptz, p_queued tstzrange
+) returns interval
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- The network and the age of a fix vary by a few seconds. The lag of a queue changes by more, because a phone sends
+    -- its queue faster than it has recorded it.
+    v_jitter constant interval := '5 seconds';
+    v_steady_for constant interval := '20 seconds';
+    v_steady_uploads constant integer := 3;
+    -- This interval has no days, whose length would depend on the caller's time zone.
+    v_lag constant interval := make_interval(secs => floor(extract(epoch from p_now - p_newest_at)));
+    v_clock core.phone_clocks;
+begin
+    select c.* into v_clock from core.phone_clocks as c where c.source_id = p_source_id;
+    v_clock.correction := core.clock_correction(v_clock.correction, p_newest_at, p_now);
+    -- Never wait for another upload of this phone, because two groups of uploads could deadlock.
+    if not pg_try_advisory_xact_lock(hashtextextended('saferoute clock of ' || p_source_id, 0)) then
+        return v_clock.correction;
+    end if;
+    if core.is_punctual(p_newest_at, p_now) then
+        delete from core.phone_clocks as c where c.source_id = p_source_id;
+        return '0';
+    end if;
+
+    if v_clock.correction <> '0' and not core.is_clock_in_doubt(p_newest_at + v_clock.correction, p_now, p_queued) then
+        v_clock.uploads := 0; -- The known correction explains this time.
+    elsif v_clock.uploads > 0 and v_lag - v_clock.lag between -v_jitter and v_jitter then
+        v_clock.uploads := v_clock.uploads + 1;
+        if v_clock.uploads >= v_steady_uploads and p_now - v_clock.steady_since >= v_steady_for then
+            v_clock.correction := least(v_lag, v_clock.lag);
+        end if;
+    else
+        v_clock.uploads := 1;
+        v_clock.lag := v_lag;
+        v_clock.steady_since := p_now;
+    end if;
+
+    insert into core.phone_clocks (source_id, user_id, correction, lag, steady_since, uploads, heard_at)
+    values (p_source_id, p_user_id, v_clock.correction, v_clock.lag, v_clock.steady_since, v_clock.uploads, p_now)
+    on conflict (source_id) do update set
+        correction = excluded.correction, lag = excluded.lag, steady_since = excluded.steady_since,
+        uploads = excluded.uploads, heard_at = excluded.heard_at;
+    return v_clock.correction;
+end
+$$;
+
+comment on function core.follow_clock(uuid, uuid, timestamptz, timestamptz, tstzrange) is
+'Notes an upload of a phone whose clock is in doubt, and returns what must be added to its times. A lag between the '
+'uploads'' newest times and their arrival that stays the same is the clock''s error, in either direction. A punctual '
+'upload ends the doubt. p_queued is that of core.is_clock_in_doubt.';
+grant execute on function core.follow_clock(uuid, uuid, timestamptz, timestamptz, tstzrange)
+to saferoute_api, saferoute_ingest;
