@@ -6,6 +6,7 @@ from typing import Any
 from urllib.parse import quote
 
 import asyncpg
+import orjson
 
 from api.catalogue.costs import Cost
 from api.catalogue.lists import PAGE_ARGUMENTS, columns_of
@@ -195,6 +196,8 @@ class Endpoint:
     """Whether only a key makes a repeat harmless, according to `core.endpoints`."""
     code_arguments: frozenset[str] = frozenset()
     """The arguments that carry a secret code, according to `core.endpoints`."""
+    help_arguments: Mapping[str, str] | None = None
+    """The arguments that make a call a call for help, according to `core.endpoints`."""
     defaulted: frozenset[str] = frozenset()
     """The arguments for which null means the default. See `core.null_means_default`."""
     expired_token_grace_s: float = 0
@@ -215,6 +218,8 @@ class Endpoint:
         """Build an endpoint from its overloads and the catalogue row of any one of them."""
         found = tuple(functions)
         is_volatile = any(function.is_volatile for function in found)
+        leaves_out = any(function.types.get("left_out") == "text[]" for function in found)
+        help_arguments = "{}" if leaves_out else row.get("help_arguments")
         return cls(
             schema=found[0].schema,
             name=name,
@@ -223,17 +228,28 @@ class Endpoint:
             is_repeatable=row["is_repeatable"],
             needs_key=bool(row.get("needs_key")),
             action=quote(name, safe=""),
-            leaves_out=any(function.types.get("left_out") == "text[]" for function in found),
+            leaves_out=leaves_out,
             names=frozenset(name for function in found for name in function.types),
             variadic=frozenset(function.variadic for function in found if function.variadic),
             returns_rows=any(function.returns_rows for function in found),
             list_columns=frozenset(name for function in found for name in function.list_columns),
             is_paged_list=any(function.is_paged_list for function in found),
             code_arguments=frozenset(row.get("code_arguments") or ()),
+            help_arguments=None if help_arguments is None else orjson.loads(help_arguments),
             defaulted=frozenset(row.get("defaulted") or ()),
             expired_token_grace_s=row.get("expired_token_grace_s") or 0,
             session_rule=row.get("session_rule") or "check",
         )
+
+    def is_call_for_help(self, named: Mapping[str, Any]) -> bool:
+        """Return whether a call with these arguments asks for help."""
+        return self.help_arguments is not None and all(
+            str(named.get(name)).lower() == value for name, value in self.help_arguments.items()
+        )
+
+    def has_code(self, named: Mapping[str, Any]) -> bool:
+        """Return whether these arguments carry a secret code."""
+        return any(named.get(name) for name in self.code_arguments)
 
     def taking(self, names: frozenset[str]) -> Function | None:
         """Return the overload that takes these arguments. Raises PGRST203 if several do."""

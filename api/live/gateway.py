@@ -133,7 +133,7 @@ class Gateway:
             raise unavailable("The server has too many connections. Retry later.", "PGRST003")
         headers = request.headers
         origin = headers.get("origin")
-        if origin is not None and not self._origins & {origin, "*"}:
+        if origin is not None and not self._is_allowed(origin, headers.get("host")):
             raise RequestError(403, "42501", "This page's origin is not in SAFEROUTE_CORS_ORIGINS")
         authorization = headers.get("authorization")
         if authorization is not None:
@@ -142,6 +142,10 @@ class Gateway:
         if len(offered) == 2 and offered[0] == _PROTOCOL:
             return f"Bearer {offered[1]}".encode(), _PROTOCOL
         raise invalid("PGRST302", "The access token is missing. Send it as Authorization: Bearer.")
+
+    def _is_allowed(self, origin: str, host: str | None) -> bool:
+        """Return whether a page may connect. React Native names the server itself as its origin."""
+        return origin.partition("://")[2] == host or bool(self._origins & {origin, "*"})
 
     # Timeouts and shutdown.
 

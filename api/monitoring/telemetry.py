@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from api.database.servers import Servers
-from api.rpc.endpoint import PREFIX
+from api.rpc.exchange import PREFIX
 from common.system import tracing
 
 if TYPE_CHECKING:

@@ -1,18 +1,17 @@
 """Read, decompress and parse request bodies, within limits on size and nesting."""
 
-import json
-import math
-import re
+import asyncio
 import zlib
+from collections.abc import Callable
 from itertools import accumulate
-from typing import Any
-from urllib.parse import parse_qsl
+from typing import Any, TypeVar
 
 import orjson
 from starlette.types import Receive
 
 from api.catalogue.cache import Contents
 from api.shared.errors import RequestError
+from common.repair import parsed_json
 
 BODY_LIMIT = 2 * 1024 * 1024
 """The maximum body size in bytes, compressed or not. 5,000 points take about 0.6 MB."""
@@ -27,10 +26,13 @@ _DRAIN_LIMIT = 32 * 1024 * 1024
 DEPTH_LIMIT = 64
 """The maximum nesting depth of JSON."""
 _GZIP = 16 + zlib.MAX_WBITS
-_INVALID_CHARACTERS = re.compile("[\0\ud800-\udfff]")
+_LARGE = 64 * 1024
+"""The size in bytes from which a body is parsed in a thread."""
 JSON_TYPE = b"application/json"
 FORM = b"application/x-www-form-urlencoded"
 JSON_HINT = "To send JSON, set the header Content-Type: application/json."
+
+_Parsed = TypeVar("_Parsed")
 
 
 async def json_body(received: dict[bytes, bytes], receive: Receive, contents: Contents) -> bytes:
@@ -82,7 +84,37 @@ def parsed(text: bytes) -> Any:
     try:
         return orjson.loads(text)
     except ValueError:
-        raise RequestError(400, "PGRST102", "Empty or invalid json") from None
+        raise _invalid_json() from None
+
+
+def json_value(body: bytes, contents: Contents) -> tuple[Any, bytes]:
+    """Parse and repair a JSON body. Return its value and its text.
+
+    Raises PGRST102 if it is invalid, and SR033 if it is nested too deeply.
+    """
+    if is_too_deep(body):
+        raise contents.error("SR033")
+    try:
+        value, text = parsed_json(body)
+    except ValueError:
+        raise _invalid_json() from None
+    if text is not body and is_too_deep(text):  # Another encoding may have hidden the depth.
+        raise contents.error("SR033")
+    return value, text
+
+
+async def parse_aside(parse: Callable[..., _Parsed], body: bytes, *more: object) -> _Parsed:
+    """Return `parse(body, *more)`, from a thread if the body is large.
+
+    Two megabytes of tiny values can take a second, for which a call for help must not wait.
+    """
+    if len(body) < _LARGE:
+        return parse(body, *more)
+    return await asyncio.to_thread(parse, body, *more)
+
+
+def _invalid_json() -> RequestError:
+    return RequestError(400, "PGRST102", "Empty or invalid json")
 
 
 def named_arguments(body: bytes) -> dict[str, Any]:
@@ -96,23 +128,6 @@ def named_arguments(body: bytes) -> dict[str, Any]:
 def no_arguments() -> RequestError:
     """Return the error for a body that is not an object of named arguments."""
     return RequestError(400, "PGRST102", "The body must be a JSON object of named arguments")
-
-
-def given_anyhow(received: dict[bytes, bytes], body: bytes) -> Any:
-    """Parse a body leniently, so that a call such as an SOS does not fail because of its format.
-
-    Accepts JSON under any content type, a form, or an empty body (no arguments). Raises ValueError
-    for anything else.
-    """
-    if not body.strip():
-        return {}
-    try:
-        given = orjson.loads(body)
-    except ValueError:
-        if content_type(received) != FORM:
-            raise
-        return dict(parse_qsl(body.decode(errors="replace"), True))
-    return {} if given is None else given
 
 
 def content_type(received: dict[bytes, bytes]) -> bytes:
@@ -139,44 +154,6 @@ def is_too_deep(text: bytes) -> bool:
         return False
     steps = memoryview(brackets.translate(_STEPS)).cast("b")
     return max(accumulate(steps)) > DEPTH_LIMIT
-
-
-def mended(body: bytes) -> bytes:
-    """Repair JSON: replace NULs and lone surrogates with U+FFFD, and NaN or infinity with strings.
-
-    An app that truncates a message by UTF-16 units can send half an emoji, and that must not stop a
-    call for help. A body that is not JSON is returned unchanged.
-    """
-    if b"\\u0000" not in body:
-        try:
-            orjson.loads(body)
-            return body
-        except ValueError:
-            pass
-    try:
-        return orjson.dumps(
-            _repaired(json.loads(body.decode(errors="replace"), parse_int=_parse_int))
-        )
-    except ValueError:  # it is not JSON
-        return body
-
-
-def _parse_int(digits: str) -> int | float:
-    # Turn very long integers into floats, because orjson cannot write more than 64 bits.
-    return int(digits) if len(digits) < 19 else float(digits)
-
-
-def _repaired(value: object) -> object:
-    match value:
-        case str():
-            return _INVALID_CHARACTERS.sub("\ufffd", value)
-        case dict():
-            return {_repaired(name): _repaired(entry) for name, entry in value.items()}
-        case list():
-            return [_repaired(entry) for entry in value]
-        case float() if not math.isfinite(value):
-            return str(value)
-    return value
 
 
 async def _read(receive: Receive, contents: Contents) -> bytes:

@@ -1,4 +1,4 @@
-"""The third stage of a request, and the only code path that calls an API function.
+"""The fourth stage of a request, and the only code path that calls an API function.
 
 HTTP requests, WebSocket frames and report downloads all use it. It applies the timeout, chooses the
 server, batches small `record_points` calls, publishes live messages, and converts database errors
@@ -18,7 +18,7 @@ from api.database.consistency import Position
 from api.database.logins import APPLICATION
 from api.database.servers import Servers
 from api.http.trace import Trace
-from api.rpc.body import JSON_TYPE, is_too_deep
+from api.rpc.body import JSON_TYPE
 from api.rpc.group_commit import GroupCommit
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, plan
@@ -119,10 +119,7 @@ class Dispatcher:
     ) -> str:
         """Call an API function by name and return its JSON result. Raises RequestError."""
         endpoint = await self._catalogue.endpoint(SCHEMA, name)
-        body = orjson.dumps(named)
-        if is_too_deep(body):
-            raise self._catalogue.contents.error("SR033")
-        arguments = body.decode()
+        arguments = orjson.dumps(named).decode()
         found = None if endpoint is None else plan(endpoint, Asked(named, arguments))
         if endpoint is None or found is None:
             contents = self._catalogue.contents

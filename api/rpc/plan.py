@@ -1,4 +1,4 @@
-"""The second stage of a request: choose the function and build the SQL that calls it."""
+"""The third stage of a request: choose the function and build the SQL that calls it."""
 
 import re
 from collections.abc import Mapping
@@ -11,6 +11,7 @@ from api.catalogue.cache import Contents
 from api.catalogue.functions import Endpoint, Function
 from api.catalogue.sql import literal, quoted
 from api.rpc import query
+from api.rpc.allowance import Allowance
 from api.rpc.body import JSON_TYPE, is_too_deep, parsed
 from api.rpc.preferences import Preferences
 from api.rpc.read import Asked
@@ -74,10 +75,15 @@ class Plan(NamedTuple):
     """The SQL expression that validates the JSON arguments ($9). See `Function.checked`."""
     is_whole: bool
     """Whether the function's result is returned unchanged."""
+    has_pattern: bool = False
+    """Whether the query filters by a pattern or a text search of the caller's."""
 
 
 def plan(endpoint: Endpoint, asked: Asked) -> Plan | None:
-    """Return the plan for a request, or None if no function takes these arguments."""
+    """Return the plan for a request, or None if no function takes these arguments.
+
+    Raises TooCostlyError if the request's options could take too long.
+    """
     # An argument that the SQL call omits gets its default, although it stays in the JSON.
     unset = {name for name in endpoint.defaulted if asked.named.get(name) is None}
     names = frozenset(asked.named) - unset
@@ -128,25 +134,24 @@ def _plan(endpoint: Endpoint, asked: Asked, names: frozenset[str]) -> Plan | Non
         [function] = endpoint.functions
         names = names & function.types.keys() | function.required | {"left_out"}
         types = literal(orjson.dumps(function.types).decode())
-        text = _text(function, *function.call(names), asked.shape)
         usable = f"core.usable_arguments($9, {types})"
-        return Plan(function, text, usable, asked.shape.is_whole)
+        return _planned(function, *function.call(names), usable, asked.shape)
     found = endpoint.taking(names) if asked.content_type in (None, JSON_TYPE) else None
     if found is not None:
-        text = _text(found, *found.call(names), asked.shape)
-        return Plan(found, text, found.checked(names), asked.shape.is_whole)
+        return _planned(found, *found.call(names), found.checked(names), asked.shape)
     found = endpoint.taking_body(asked.content_type) if asked.content_type else None
     if found is not None:
-        text = _text(found, *found.call_with_body(), asked.shape)
-        return Plan(found, text, "$9", asked.shape.is_whole)
+        return _planned(found, *found.call_with_body(), "$9", asked.shape)
     return None
 
 
-def _text(function: Function, call: str, source: str, shape: Shape) -> str:
-    """Return the query that runs the call and gives its result the requested shape."""
+def _planned(function: Function, call: str, source: str, arguments: str, shape: Shape) -> Plan:
+    """Return the plan that runs the call and gives its result the requested shape."""
     if shape.is_whole:
-        return _whole(function, call, source)
-    return _shaped(function, call, source, shape)
+        return Plan(function, _whole(function, call, source), arguments, is_whole=True)
+    allowance = Allowance()
+    text = _shaped(function, call, source, shape, allowance)
+    return Plan(function, text, arguments, is_whole=False, has_pattern=allowance.has_pattern)
 
 
 def _whole(function: Function, call: str, source: str) -> str:
@@ -161,10 +166,10 @@ def _whole(function: Function, call: str, source: str) -> str:
     return f"select {value}{count} from {f'{source}, lateral ' if source else ''}{rows}"
 
 
-def _shaped(function: Function, call: str, source: str, shape: Shape) -> str:
+def _shaped(function: Function, call: str, source: str, shape: Shape, allowance: Allowance) -> str:
     """Return a query that filters, orders, pages and counts the result of a single call."""
     relation = quoted(function.relation)
-    columns = query.columns(relation, shape.select)
+    columns = query.columns(relation, shape.select, allowance)
     if function.list_columns:
         types = ", ".join(f"{quoted(name)} {kind}" for name, kind in function.list_columns.items())
         call = f"json_to_recordset({call}::json) as items ({types})"
@@ -177,21 +182,24 @@ def _shaped(function: Function, call: str, source: str, shape: Shape) -> str:
         value = f"{call}::text" if function.is_void else call
         answered = f"select {value} as {_ONE_VALUE}" + (f" from {source}" if source else "")
     conditions = " and ".join(
-        query.logic(relation, name, text)
+        query.logic(relation, name, text, allowance)
         if name.rpartition(".")[2] in ("and", "or")
-        else query.condition(relation, name, text)
+        else query.condition(relation, name, text, allowance)
         for name, text in shape.conditions
     )
     chosen = f"from answered as {relation}" + (f" where {conditions}" if conditions else "")
     total = f"(select count(*) {chosen})" if shape.preferences.counts else "null::bigint"
-    order = f" order by {query.order(relation, shape.order)}" if shape.order else ""
+    order = f" order by {query.order(relation, shape.order, allowance)}" if shape.order else ""
     limit = "" if shape.limit is None else f" limit {shape.limit}"
     offset = f" offset {shape.offset}" if shape.offset else ""
+    # After `limit=0`, or a filter that is always false, PostgreSQL would not call the function, and
+    # we would report a write that has not happened.
+    called = " having (select count(*) from answered) >= 0" if function.is_volatile else ""
     return (
         f"with answered as ({answered}), "
         f"chosen as (select {columns} {chosen}{order}{limit}{offset}) "
         f"select {_value(function, shape.media.kind, without_nulls=shape.media.without_nulls)}, "
-        f"count(*), {total} from chosen as t"
+        f"count(*), {total} from chosen as t{called}"
     )
 
 

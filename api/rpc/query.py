@@ -2,7 +2,7 @@
 
 The syntax is described at https://docs.postgrest.org/en/stable/references/api/tables_views.html.
 `relation` is the quoted SQL name of the rows being queried. PostgreSQL checks that the columns
-exist, and infers each literal's type from its column.
+exist, and infers each literal's type from its column. `allowance` counts whatever could be slow.
 """
 
 import re
@@ -10,11 +10,12 @@ from collections.abc import Callable
 from typing import NoReturn, TypeVar
 
 from api.catalogue.sql import literal, quoted
+from api.rpc.allowance import Allowance
 from api.shared.errors import RequestError
 
 _Found = TypeVar("_Found")
-# The maximum nesting depth of filters such as and(or(...)). It is far below the recursion limits of
-# Python and PostgreSQL.
+# The maximum depth of a JSON path, and of filters such as and(or(...)). It is far below the
+# recursion limits of Python and PostgreSQL.
 _DEPTH_LIMIT = 64
 _OPERATORS = {
     "eq": "=",
@@ -37,7 +38,8 @@ _OPERATORS = {
     "nxl": "&>",
     "adj": "-|-",
 }
-_QUANTIFIED = ("eq", "gt", "gte", "lt", "lte", "like", "ilike", "match", "imatch")
+_PATTERNS = ("like", "ilike", "match", "imatch")
+_QUANTIFIED = ("eq", "gt", "gte", "lt", "lte", *_PATTERNS)
 _SEARCHES = {
     "fts": "to_tsquery",
     "plfts": "plainto_tsquery",
@@ -54,9 +56,12 @@ _QUOTED_ITEM = re.compile(_QUOTED.pattern + r"(?=[,)]|$)", re.DOTALL)
 _ESCAPED = re.compile(r"\\(.)", re.DOTALL)
 _ARROW = re.compile(r"->>?")
 _INDEX = re.compile(r"-?\d+(?=->|::|[.,)]|$)")
+_ALIAS = re.compile(r":(?!:)")
 _CAST = re.compile(r"[\w $]+(?:\[\])?")
 _ITEM = re.compile(r"[^,)]*")
 _ARRAY = re.compile(r"\{[^{}]*\}")
+_ELEMENT = re.compile(rf'\s*+(?:{_QUOTED.pattern}\s*|((?:[^{{}}",\\]|\\.)++))', re.DOTALL)
+"""An element of an array as PostgreSQL writes it, with or without quotation marks."""
 _WORD = re.compile(r"\w+")
 # Matches an aggregate such as count() or risk.sum(). Aggregates are not supported, and are
 # recognised only in order to reject them.
@@ -71,8 +76,9 @@ def is_filter(text: str) -> bool:
 class _Scanner:
     """A left-to-right parser. Syntax errors raise PGRST100."""
 
-    def __init__(self, relation: str, text: str, what: str) -> None:
+    def __init__(self, relation: str, text: str, what: str, allowance: Allowance) -> None:
         self.relation = relation
+        self.allowance = allowance
         self._text = text
         self._what = what
         self._at = 0
@@ -132,8 +138,12 @@ class _Scanner:
         name = self.name()
         sql = f"{self.relation}.{quoted(name)}"
         if self._text.startswith("->", self._at):
+            self.allowance.count_copy()
             sql = f"to_jsonb({sql})"
+        depth = 0
         while (arrow := self.take(_ARROW)) is not None:
+            if (depth := depth + 1) > _DEPTH_LIMIT:
+                self.fail(f"at most {_DEPTH_LIMIT} levels")
             index = self.take(_INDEX)
             if index is not None:
                 sql += f"{arrow[0]}{index[0]}"
@@ -156,22 +166,22 @@ class _Scanner:
         return found
 
 
-def columns(relation: str, text: str) -> str:
+def columns(relation: str, text: str, allowance: Allowance) -> str:
     """Translate the `select` parameter to an SQL select list."""
     if not text:
         return ""  # An empty `select` returns rows without columns.
-    scanner = _Scanner(relation, text, "select parameter")
+    scanner = _Scanner(relation, text, "select parameter", allowance)
 
     def one() -> str:
         if scanner.skip("*"):
+            allowance.count_selected("*")
             return f"{relation}.*"
         sql, name = scanner.column()
+        if scanner.take(_ALIAS):
+            sql, _ = scanner.column()
+        allowance.count_selected(sql)
         if scanner.skip("::"):
             sql = _cast(scanner, sql)
-        elif scanner.skip(":"):
-            alias = name
-            sql, _ = scanner.column()
-            sql, name = _cast(scanner, sql) if scanner.skip("::") else sql, alias
         if scanner.take(_AGGREGATE):
             raise RequestError(400, "PGRST123", "Use of aggregate functions is not allowed")
         if scanner.skip("("):
@@ -189,13 +199,13 @@ def columns(relation: str, text: str) -> str:
 
 def names(text: str) -> list[str]:
     """Parse the `columns` parameter: the keys of the JSON body that are used as arguments."""
-    scanner = _Scanner("", text, "columns parameter")
+    scanner = _Scanner("", text, "columns parameter", Allowance())
     return scanner.all(scanner.name)
 
 
-def order(relation: str, text: str) -> str:
+def order(relation: str, text: str, allowance: Allowance) -> str:
     """Translate the `order` parameter to an SQL ORDER BY list."""
-    scanner = _Scanner(relation, text, "order")
+    scanner = _Scanner(relation, text, "order", allowance)
 
     def one() -> str:
         sql, _ = scanner.column()
@@ -209,18 +219,18 @@ def order(relation: str, text: str) -> str:
     return ", ".join(scanner.all(one))
 
 
-def condition(relation: str, name: str, text: str) -> str:
+def condition(relation: str, name: str, text: str, allowance: Allowance) -> str:
     """Translate a filter such as `risk=gt.4` to an SQL condition."""
-    column, _ = _Scanner(relation, name, "tree path").column()
-    scanner = _Scanner(relation, text, "filter")
+    column, _ = _Scanner(relation, name, "tree path", allowance).column()
+    scanner = _Scanner(relation, text, "filter", allowance)
     found = _operation(scanner, column, lambda scanner: scanner.rest())
     scanner.end()
     return found
 
 
-def logic(relation: str, name: str, text: str) -> str:
+def logic(relation: str, name: str, text: str, allowance: Allowance) -> str:
     """Translate an `and`, `or`, `not.and` or `not.or` parameter to an SQL condition."""
-    scanner = _Scanner(relation, text, "logic tree")
+    scanner = _Scanner(relation, text, "logic tree", allowance)
     is_not, operator = name.startswith("not."), name.removeprefix("not.")
     found = _joined(scanner, operator, 0)
     scanner.end()
@@ -280,7 +290,8 @@ def _comparison(
 ) -> str:
     if operator in _SEARCHES:
         language = f"{literal(modifier)}, " if modifier else ""
-        search = f"{_SEARCHES[operator]}({language}{literal(value(scanner))})"
+        scanner.allowance.count_pattern(words := value(scanner))
+        search = f"{_SEARCHES[operator]}({language}{literal(words)})"
         return f"to_tsvector({language}{column}::text) @@ {search}"
     if operator == "in" and modifier is None:
         scanner.need("(")
@@ -297,13 +308,43 @@ def _comparison(
     if operator not in _OPERATORS or (modifier is not None and operator not in _QUANTIFIED):
         scanner.fail("operator (eq, gt, ...)")
     text = value(scanner)
-    if operator in ("like", "ilike"):
-        text = text.replace("*", "%")
-    if modifier is None:
-        return f"{column} {_OPERATORS[operator]} {literal(text)}"
-    if modifier not in ("any", "all"):
+    if modifier not in (None, "any", "all"):
         scanner.fail("any or all")
-    return f"{column} {_OPERATORS[operator]} {modifier} ({literal(text)})"
+    if operator not in _PATTERNS:
+        operand = literal(text)
+    elif modifier is None:
+        operand = _pattern(operator, text, scanner.allowance)
+    else:
+        # Write the array ourselves, so that PostgreSQL runs exactly what we have checked.
+        patterns = (_pattern(operator, each, scanner.allowance) for each in _elements(text))
+        operand = f"array[{', '.join(patterns)}]::text[]"
+    if modifier is not None:
+        operand = f"{modifier} ({operand})"
+    return f"{column} {_OPERATORS[operator]} {operand}"
+
+
+def _pattern(operator: str, text: str, allowance: Allowance) -> str:
+    """Count a pattern, and return it as an SQL literal."""
+    is_regular = operator in ("match", "imatch")
+    allowance.count_pattern(text, is_regular=is_regular)
+    return literal(text if is_regular else text.replace("*", "%"))
+
+
+def _elements(array: str) -> list[str]:
+    """Parse an array of texts, such as `{a*,"b,c"}`."""
+    scanner = _Scanner("", array.strip(), "list of patterns", Allowance())
+
+    def one() -> str:
+        found = scanner.take(_ELEMENT) or scanner.fail("a pattern")
+        return _ESCAPED.sub(r"\1", found[2].rstrip() if found[1] is None else found[1])
+
+    scanner.need("{")
+    elements = []
+    if not scanner.skip("}"):
+        elements = scanner.listed(one)
+        scanner.need("}")
+    scanner.end()
+    return elements
 
 
 def _cast(scanner: _Scanner, sql: str) -> str:

@@ -1,14 +1,12 @@
-"""The first stage of a request: parse its arguments and options."""
+"""The second stage of a request: repair its text, and parse its arguments and options."""
 
 import base64
-import codecs
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any
-from urllib.parse import parse_qsl
 
 import orjson
-from starlette.types import Receive
 
 from api.catalogue.cache import Contents
 from api.catalogue.functions import Endpoint
@@ -17,20 +15,22 @@ from api.rpc.body import (
     JSON_HINT,
     JSON_TYPE,
     content_type,
-    given_anyhow,
-    is_too_deep,
-    mended,
+    json_value,
     no_arguments,
-    parsed,
+    parse_aside,
     unacceptable,
     whole_body,
 )
+from api.rpc.exchange import Exchange
 from api.rpc.query import is_filter, names
 from api.rpc.shape import WHOLE, Shape, is_of_shape, shape
 from api.shared.errors import RequestError
+from common.repair import form_fields
 
 _WHOLE_TYPES = (b"text/plain", b"text/xml", b"application/octet-stream")
 """Content types whose whole body is passed to a function's single unnamed parameter."""
+_MOST_UNKNOWN = 100
+"""How many unknown arguments of an SOS reach PostgreSQL, which only lists their names."""
 
 Pairs = list[tuple[str, str]]
 
@@ -52,17 +52,104 @@ class Asked:
     """Advice for the caller if no function matches: the body looks like mislabelled JSON."""
 
 
-async def read(
-    method: str,
-    received: dict[bytes, bytes],
-    receive: Receive,
-    query: bytes,
-    endpoint: Endpoint | None,
-    contents: Contents,
-) -> Asked:
+async def read(exchange: Exchange, endpoint: Endpoint | None, contents: Contents) -> Asked:
     """Parse a request. `endpoint` is None if no function has the requested name."""
-    if endpoint is not None and endpoint.leaves_out and method == "POST":
-        return await _read_leniently(received, receive, query, endpoint, contents)
+    if exchange.method != "POST":
+        arguments, _, wanted = _options(exchange, endpoint)
+        return Asked(_named(arguments, endpoint), None, shape=wanted)
+    limit = None if endpoint is None else endpoint.body_limit
+    body = await whole_body(exchange.received, exchange.receive, contents, limit)
+    if endpoint is not None and endpoint.leaves_out:
+        return await parse_aside(_read_leniently, body, exchange, endpoint, contents)
+    return await parse_aside(_read_post, body, exchange, endpoint, contents)
+
+
+def in_address(query: bytes, endpoint: Endpoint | None) -> dict[str, Any]:
+    """Return the arguments in a query string, ignoring filters and other options."""
+    return _named(_split(query, endpoint, "GET")[0], endpoint)
+
+
+def _read_post(
+    body: bytes, exchange: Exchange, endpoint: Endpoint | None, contents: Contents
+) -> Asked:
+    """Parse a POST by its content type."""
+    kind = content_type(exchange.received)
+    if kind == JSON_TYPE:
+        value, body = json_value(body or b"{}", contents)
+        wanted, keys = _post_options(exchange, endpoint, _first(value), contents)
+        if keys is not None and (endpoint is None or endpoint.taking_body(JSON_TYPE) is None):
+            return _from_columns(value, names(keys), wanted)
+        if isinstance(value, dict):
+            return Asked(value, body.decode(), kind, wanted)
+        return _from_non_object(value, body, endpoint, wanted)
+    if kind != FORM and kind not in _WHOLE_TYPES:
+        raise unacceptable(kind)
+    named = _named(form_fields(body), endpoint) if kind == FORM else {}
+    wanted, _ = _post_options(exchange, endpoint, named, contents)
+    hint = JSON_HINT if body.lstrip().startswith((b"{", b"[")) else None
+    if kind == FORM:
+        return Asked(named, None, shape=wanted, hint=hint)
+    return Asked({}, _json_of(body, kind), kind, wanted, hint)
+
+
+def _read_leniently(
+    body: bytes, exchange: Exchange, endpoint: Endpoint, contents: Contents
+) -> Asked:
+    """Parse a POST leniently, so that a request such as an SOS does not fail because of its format.
+
+    The body may be JSON under any content type, a form, or empty. Unlike in other POSTs, arguments
+    may also be in the query string. If a name is in both places, the value in the body is used.
+    """
+    try:
+        given, _ = json_value(body if body.strip() else b"{}", contents)
+    except RequestError as refusal:
+        if refusal.code != "PGRST102":
+            raise
+        if content_type(exchange.received) != FORM:
+            raise no_arguments() from None
+        given = dict(form_fields(body))
+    if not isinstance(given, dict | None):
+        raise no_arguments()
+    in_url = {name: text for name, text in form_fields(exchange.query) if text}
+    sent = {name: text for name, text in in_url.items() if name in endpoint.names} | (given or {})
+    unknown = set(islice((name for name in sent if name not in endpoint.names), _MOST_UNKNOWN))
+    named = {
+        name: None if name in unknown else value
+        for name, value in sent.items()
+        if name in endpoint.names or name in unknown
+    }
+    return Asked(named, orjson.dumps(named).decode())
+
+
+def _post_options(
+    exchange: Exchange, endpoint: Endpoint | None, named: object, contents: Contents
+) -> tuple[Shape, str | None]:
+    """Return the shape that a POST with these arguments gets, and its parameter `columns`.
+
+    An option can make a call fail, so two kinds of call get none. A call for help must be carried
+    out. A call with a code must commit its count of wrong codes, and not show whether it was right.
+    """
+    is_call_for_help = has_code = False
+    if endpoint is not None and isinstance(named, dict):
+        is_call_for_help, has_code = endpoint.is_call_for_help(named), endpoint.has_code(named)
+    keys = None
+    if not is_call_for_help:
+        arguments, choices, wanted = _options(exchange, endpoint)
+        for name, _ in arguments:
+            # Web pages add parameters that start with `_`, in order to bypass caches.
+            if not name.startswith("_"):
+                raise contents.error("SR102", name)
+        keys = next((text for name, text in choices if name == "columns"), None)
+        if not has_code:
+            return wanted, keys
+    if b"tx=rollback" in exchange.received.get(b"prefer", b""):
+        raise contents.error("SR103")
+    return WHOLE, keys
+
+
+def _options(exchange: Exchange, endpoint: Endpoint | None) -> tuple[Pairs, Pairs, Shape]:
+    """Return the arguments and the options in a request's URL, and the shape that it asks for."""
+    method, received, query = exchange.method, exchange.received, exchange.query
     arguments, choices = _split(query, endpoint, method) if query else ([], [])
     wanted = shape(method, received, choices)
     if endpoint is not None and endpoint.is_paged_list and not wanted.is_whole:
@@ -72,68 +159,7 @@ async def read(
         choices += [pair for pair in arguments if pair[0] == "limit" and pair[1].isdecimal()]
         arguments = [pair for pair in arguments if pair not in choices]
         wanted = shape(method, received, choices)
-    if method != "POST":
-        return Asked(_named(arguments, endpoint), None, shape=wanted)
-    for name, _ in arguments:
-        # Reject arguments in the query string of a POST, because they belong in the body. Any name
-        # that starts with `_` is ignored instead, because web pages add such parameters to bypass
-        # caches. (SOS functions do accept query arguments, but their requests went to
-        # `_read_leniently` above.)
-        if not name.startswith("_"):
-            raise contents.error("SR102", name)
-    kind = content_type(received)
-    limit = None if endpoint is None else endpoint.body_limit
-    if kind == JSON_TYPE:
-        body = await whole_body(received, receive, contents, limit)
-        if is_too_deep(body):
-            raise contents.error("SR033")
-        if endpoint is not None and endpoint.endpoint_class in contents.priority_classes:
-            body = mended(body)
-        value = parsed(body) if body else {}
-        keys = next((text for name, text in choices if name == "columns"), None)
-        if keys is not None and (endpoint is None or endpoint.taking_body(JSON_TYPE) is None):
-            return _from_columns(value, names(keys), wanted)
-        if isinstance(value, dict):
-            return Asked(value, body.decode() or "{}", kind, wanted)
-        return _from_non_object(value, body, endpoint, wanted)
-    if kind != FORM and kind not in _WHOLE_TYPES:
-        raise unacceptable(kind)
-    body = await whole_body(received, receive, contents, limit)
-    hint = JSON_HINT if body.lstrip().startswith((b"{", b"[")) else None
-    if kind == FORM:
-        return Asked(_named(_pairs(body, hint), endpoint), None, shape=wanted, hint=hint)
-    return Asked({}, _json_of(body, kind), kind, wanted, hint)
-
-
-def in_address(query: bytes, endpoint: Endpoint | None) -> dict[str, Any]:
-    """Return the arguments in a query string, ignoring filters and other options."""
-    return _named(_split(query, endpoint, "GET")[0], endpoint)
-
-
-async def _read_leniently(
-    received: dict[bytes, bytes],
-    receive: Receive,
-    query: bytes,
-    endpoint: Endpoint,
-    contents: Contents,
-) -> Asked:
-    """Parse a POST leniently, so that a request such as an SOS does not fail because of its format.
-
-    Unlike in other POSTs, the function's arguments may also be in the query string. If a name is in
-    both places, the value in the body is used.
-    """
-    body = await whole_body(received, receive, contents)
-    if is_too_deep(body):
-        raise contents.error("SR033")
-    try:
-        given = given_anyhow(received, mended(body.removeprefix(codecs.BOM_UTF8)))
-    except ValueError:
-        given = None
-    if not isinstance(given, dict):
-        raise no_arguments()
-    in_address = parse_qsl(query.decode("latin-1"))
-    named = {name: text for name, text in in_address if name in endpoint.names} | given
-    return Asked(named, mended(orjson.dumps(named)).decode())
+    return arguments, choices, wanted
 
 
 def _split(query: bytes, endpoint: Endpoint | None, method: str) -> tuple[Pairs, Pairs]:
@@ -146,7 +172,7 @@ def _split(query: bytes, endpoint: Endpoint | None, method: str) -> tuple[Pairs,
     """
     arguments: Pairs = []
     choices: Pairs = []
-    for name, text in _pairs(query):
+    for name, text in form_fields(query):
         if endpoint is not None and name in endpoint.names:
             is_column = endpoint.returns_rows or name in endpoint.list_columns
             has_rows = endpoint.returns_rows or bool(endpoint.list_columns)
@@ -156,13 +182,6 @@ def _split(query: bytes, endpoint: Endpoint | None, method: str) -> tuple[Pairs,
             is_argument = not (is_of_shape(name) or is_filter(text))
         (arguments if is_argument else choices).append((name, text))
     return arguments, choices
-
-
-def _pairs(query: bytes, hint: str | None = None) -> Pairs:
-    try:
-        return parse_qsl(query.decode("ascii"), True, errors="strict")
-    except ValueError:
-        raise RequestError(400, "PGRST102", "The query string is not in UTF-8", hint=hint) from None
 
 
 def _named(pairs: Iterable[tuple[str, str]], endpoint: Endpoint | None) -> dict[str, Any]:
@@ -193,7 +212,7 @@ def _from_non_object(value: Any, body: bytes, endpoint: Endpoint | None, wanted:
         return Asked({}, body.decode(), JSON_TYPE, wanted)
     if not are_objects:
         raise no_arguments()
-    first = value[0] if value else {}
+    first = _first(value)
     return Asked(first, orjson.dumps(first).decode(), shape=wanted)
 
 
@@ -201,12 +220,18 @@ def _from_columns(value: Any, keys: list[str], wanted: Shape) -> Asked:
     """Apply the `columns` query parameter: take only the listed `keys` of the body as arguments. A
     key that the body lacks becomes a null argument.
     """
-    if isinstance(value, list):
-        value = value[0] if value else {}
+    value = _first(value)
     if not isinstance(value, dict):
         raise no_arguments()
     named = {key: value.get(key) for key in keys}
     return Asked(named, orjson.dumps(named).decode(), shape=wanted)
+
+
+def _first(value: Any) -> Any:
+    """Return the part of a JSON body that holds the arguments: of an array, its first item."""
+    if isinstance(value, list):
+        return value[0] if value else {}
+    return value
 
 
 def _json_of(body: bytes, kind: bytes) -> str:

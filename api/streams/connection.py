@@ -16,6 +16,7 @@ from api.streams import codes
 from api.streams.access import Guest
 from api.streams.codes import ClosedError
 from api.streams.fan_out import FanOut
+from api.streams.frames import parsed_frame
 from api.streams.hub import Subscription
 from api.streams.metrics import CLOSED
 from api.streams.points import Points
@@ -233,16 +234,13 @@ class Connection(WSListener):
 
     def _take(self, text: bytes) -> None:
         try:
-            frame = orjson.loads(text)
-        except ValueError:
-            self.close(codes.BAD_FRAME if _is_text(text) else codes.NOT_TEXT)
+            frame, is_too_deep = parsed_frame(text)
+        except ClosedError as refusal:
+            self.close(refusal.code)
             return
-        if not isinstance(frame, dict):
-            self.close(codes.BAD_FRAME)
-            return
-        # A typed client writes null for the fields that it does not use.
-        frame = {name: value for name, value in frame.items() if value is not None} or frame
-        if self.guest is not None and "points" in frame:
+        if is_too_deep:
+            self._refuse_too_deep(frame)
+        elif self.guest is not None and "points" in frame:
             self._record(frame)
         elif self.guest is not None and "ping" in frame:
             self._pong(frame["ping"])
@@ -354,6 +352,13 @@ class Connection(WSListener):
         topic = frame.get("subscribe")
         self.send_json({"type": "error", **error.body, "topic": topic})
 
+    def _refuse_too_deep(self, frame: dict[str, Any]) -> None:
+        error, number = self._live.error("SR033"), frame.get("id")
+        if "points" in frame and isinstance(number, int | str | None):
+            self._send_answer(number, error.status, orjson.dumps(error.body))
+        else:
+            self._refuse({}, error)
+
     def _pong(self, value: object) -> None:
         if len(orjson.dumps(value)) > _PING_LENGTH:
             self.close(codes.BAD_FRAME)
@@ -375,14 +380,8 @@ class Connection(WSListener):
         task.add_done_callback(self._points.discard)
 
     async def _recorded(self, arguments: dict[str, Any], number: object) -> None:
-        status, body = await self._recorder.record(self._authorization, arguments)
+        self._send_answer(number, *await self._recorder.record(self._authorization, arguments))
+
+    def _send_answer(self, number: object, status: int, body: bytes) -> None:
         head = orjson.dumps({"type": "answer", "id": number, "status": status})
         self.send(0, b'%b,"body":%b}' % (head[:-1], body))
-
-
-def _is_text(text: bytes) -> bool:
-    try:
-        text.decode()
-    except UnicodeDecodeError:
-        return False
-    return True

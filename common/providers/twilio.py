@@ -37,7 +37,8 @@ def is_signed(token: str, url: str, form: Iterable[tuple[str, str]], signature: 
 
     The signature is an HMAC-SHA1 of the URL and the fields sorted by name:
     https://www.twilio.com/docs/usage/security. Twilio includes the URL's port in some signatures
-    and omits it from others, so both forms are accepted.
+    and omits it from others, so both forms are accepted. Bytes of a field that are not UTF-8 must
+    be given as surrogate escapes.
     """
     fields = "".join(name + value for name, value in sorted(set(form)))
     expected = [_signature(token, each + fields) for each in _spellings(url)]
@@ -48,7 +49,8 @@ def is_signed(token: str, url: str, form: Iterable[tuple[str, str]], signature: 
 
 
 def _signature(token: str, text: str) -> bytes:
-    return base64.b64encode(hmac.digest(token.encode(), text.encode(), hashlib.sha1))
+    signed = text.encode(errors="surrogateescape")
+    return base64.b64encode(hmac.digest(token.encode(), signed, hashlib.sha1))
 
 
 def _spellings(url: str) -> tuple[str, str]:

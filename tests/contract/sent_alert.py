@@ -21,10 +21,17 @@ class Alert:
     """An SOS alert whose only contact has been sent an SMS."""
 
     def __init__(
-        self, client: httpx.Client, database: psycopg.Connection, language: str = "de", **how: Any
+        self,
+        client: httpx.Client,
+        database: psycopg.Connection,
+        language: str = "de",
+        chat: int | None = None,
+        **how: Any,
     ) -> None:
+        """With `chat`, the contact gets the alert in that Telegram chat too."""
         self.client, self.database = client, database
-        self.walker = bearer(sub=str(user_id := uuid.uuid4()))
+        self.user_id = str(user_id := uuid.uuid4())
+        self.walker = bearer(sub=self.user_id)
         self.number = f"+4420{uuid.uuid4().int % 10**8:08}"
         self.alert_id, contact_id = str(uuid.uuid4()), uuid.uuid4()
         database.execute(
@@ -33,11 +40,18 @@ class Alert:
             " (%s, %s, 'Mum', 'Zoë', 'sms', %s, %s, 1, 'accepted')",
             [contact_id, user_id, self.number, language],
         )
+        if chat is not None:
+            database.execute(
+                "insert into core.contact_messengers values (%s, %s, 'telegram', %s, %s, %s, %s)",
+                [contact_id, self.number, user_id, language, self.alert_id, str(chat)],
+            )
         body = {"alert_id": self.alert_id, "lon": -0.12776, "lat": 51.50735, "message": "<b>hi"}
         raised = client.post("/rpc/raise_sos", json={**body, **how}, headers=self.walker)
         assert raised.status_code == 200, raised.text
         self.sid = "SM" + uuid.uuid4().hex
         self.link = self.send()["parameters"]["link"]
+        if chat is not None:
+            self.claim("telegram")
 
     def send(self, channel: str = "sms") -> dict[str, Any]:
         """Claim the delivery and record it as sent, as a worker does. Return the claim."""

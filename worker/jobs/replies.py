@@ -81,10 +81,7 @@ def _process_reply(at: datetime, entry: Mapping[str, Any]) -> None:
 
 
 def _text(entry: Mapping[str, Any], name: str) -> str:
-    """Return a field of Twilio's message as text. NUL and unpaired surrogates become "?", because
-    PostgreSQL rejects them.
-    """
-    return str(entry.get(name) or "").encode(errors="replace").decode().replace("\0", "?")
+    return str(entry.get(name) or "")
 
 
 @app.task(name="confirm_reply")

@@ -11,7 +11,6 @@ Connections are never reused, for three reasons:
 """
 
 import asyncio
-import json
 import threading
 from collections.abc import Coroutine, Mapping
 from contextlib import aclosing
@@ -23,6 +22,7 @@ import httpx
 import uvloop
 
 from common.providers.retry_after import wait_s
+from common.repair import parsed_json
 from worker.outside import public_addresses
 from worker.outside.errors import RefusedError, TryAgainError, UnavailableError
 
@@ -47,10 +47,10 @@ class Answer:
     body: bytes
 
     def json(self) -> dict[str, Any]:
-        """Return the body as a JSON object, or an empty dict if it is not one."""
+        """Return the body as a repaired JSON object, or an empty dict if it is not one."""
         try:
-            found = json.loads(self.body)
-        except (ValueError, RecursionError):
+            found, _ = parsed_json(self.body)
+        except ValueError:
             return {}
         return found if isinstance(found, dict) else {}
 

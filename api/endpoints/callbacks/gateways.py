@@ -6,11 +6,9 @@ A repeated callback does nothing.
 """
 
 import hmac
-import json
 import logging
 import re
 from typing import Any
-from urllib.parse import parse_qsl
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -18,9 +16,10 @@ from starlette.routing import Route
 
 from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
-from api.endpoints.callbacks.twilio import FIELDS, CallbackRoutes, uuid_or_none
+from api.endpoints.callbacks.twilio import CallbackRoutes, uuid_or_none
 from common.providers.gateways import Gateway, matches, values_at
 from common.providers.providers_file import providers_file
+from common.repair import form_fields, is_json, parsed_json
 from common.settings import Settings
 
 logger = logging.getLogger("saferoute.api")
@@ -58,7 +57,7 @@ class GatewayCallbacks(CallbackRoutes):
                 gateway.name,
             )
         elif status is not None:
-            key = _storable(ids[0])
+            key = ids[0]
             await self._note_status(gateway.name, key, status, uuid_or_none(key))
         return _done()
 
@@ -103,19 +102,17 @@ class GatewayCallbacks(CallbackRoutes):
         """Return the fields of the query string, and those of a form or JSON body."""
         body = await self._body(request)
         try:
-            if body.lstrip().startswith(b"{"):
-                fields = json.loads(body)
-            else:
-                form = body.decode(errors="replace")
-                fields = dict(parse_qsl(form, keep_blank_values=True, max_num_fields=FIELDS))
-        except (ValueError, RecursionError):
+            fields = parsed_json(body)[0] if is_json(body) else dict(form_fields(body))
+        except ValueError:
             raise self._refusal("SR018") from None
-        return {**request.query_params, **fields}
+        if not isinstance(fields, dict):
+            raise self._refusal("SR018")
+        return dict(form_fields(request.scope["query_string"])) | fields
 
     def _field(self, gateway: Gateway, document: object, path: str, setting: str) -> str:
         if not (values := values_at(document, path)):
             raise self._misconfigured(gateway, f"correct {setting}")
-        return _storable(values[0])
+        return values[0]
 
     def _misconfigured(self, gateway: Gateway, remedy: str) -> Exception:
         logger.error(
@@ -125,11 +122,6 @@ class GatewayCallbacks(CallbackRoutes):
             remedy,
         )
         return self._refusal("SR018")
-
-
-def _storable(text: str) -> str:
-    """Replace NUL and unpaired surrogates, which PostgreSQL rejects."""
-    return text.encode(errors="replace").decode().replace("\0", "?")
 
 
 def _done() -> Response:

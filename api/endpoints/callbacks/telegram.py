@@ -8,7 +8,7 @@ import logging
 from typing import Annotated, Any
 from uuid import UUID
 
-from pydantic import BaseModel, Field, ValidationError
+from pydantic import BaseModel, Field
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
@@ -17,6 +17,7 @@ from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.endpoints.callbacks.twilio import Callbacks
 from common.providers import telegram
+from common.repair import parsed_json
 from common.settings import Settings
 
 _LOG = logging.getLogger("saferoute.api")
@@ -66,8 +67,8 @@ class TelegramCallbacks(Callbacks):
             )
             raise self._refusal("SR099")
         try:
-            update = _Update.model_validate_json(await request.body())
-        except ValidationError:
+            update = _Update.model_validate(parsed_json(await request.body())[0])
+        except ValueError:
             update = _Update()  # Telegram would repeat an update that we answered with an error.
         if press := update.callback_query:
             text = await self._answer(press.sender, None, press.data)
@@ -75,7 +76,7 @@ class TelegramCallbacks(Callbacks):
             return _call("answerCallbackQuery", callback_query_id=press.id, **notice)
         # In a group, people who never agreed would read the alerts.
         if (message := update.message) and message.chat.type == "private":
-            text = await self._answer(message.chat, message.text.replace("\0", ""), None)
+            text = await self._answer(message.chat, message.text, None)
             return _call("sendMessage", chat_id=message.chat.id, text=text)
         return Response(status_code=204)
 

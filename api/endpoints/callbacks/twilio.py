@@ -21,11 +21,11 @@ from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.shared.errors import RequestError
 from common.providers import replies, twilio, twilio_codes
+from common.repair import form_fields
 from common.settings import Settings
 
 BODY_LIMIT = 32 * 1024
 """The maximum form size in bytes. The longest SMS (1,600 characters) takes at most 15,000."""
-FIELDS = 100
 _TIMEOUT = 5.0
 _PAUSES_S = (0.3, 1.0)
 """The pauses, in seconds, before each retry of a status callback whose message id is not in
@@ -197,21 +197,20 @@ class Callbacks(CallbackRoutes):
         return replies.filled(found["body"], answer)
 
     async def _signed(self, request: Request) -> Form:
-        """Verify Twilio's signature and return the form's fields. Raises SR099 if the form is
-        malformed or its signature is invalid.
+        """Verify Twilio's signature and return the form's repaired fields. Raises SR099 if the
+        signature is invalid.
         """
         body = await self._body(request)
-        try:
-            fields = parse_qsl(body.decode(), keep_blank_values=True, max_num_fields=FIELDS)
-        except ValueError:
-            raise self._refusal("SR099") from None
+        # The signature covers the fields as they were sent, and not as we repair them.
+        exactly = "surrogateescape"
+        fields = parse_qsl(body.decode(errors=exactly), keep_blank_values=True, errors=exactly)
         signature = request.headers.get("x-twilio-signature", "")
         query = f"?{request.url.query}" if request.url.query else ""
         url = f"{self._public_url}{request.url.path}{query}"
         is_ours = self._token is not None and self._public_url is not None
         if not is_ours or not twilio.is_signed(self._token or "", url, fields, signature):
             raise self._refusal("SR099")
-        return dict(fields)
+        return dict(form_fields(body))
 
     def _answering(
         self, handler: Callable[[Request, Form], Awaitable[Response]]

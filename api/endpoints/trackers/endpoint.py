@@ -7,6 +7,7 @@ if the app should retry later.
 """
 
 import contextlib
+from functools import partial
 from hashlib import sha256
 
 import asyncpg
@@ -23,7 +24,7 @@ from api.endpoints.trackers.formats import Report
 from api.endpoints.trackers.reports import Reports, as_caller
 from api.http.request_log import Call
 from api.http.responses import response
-from api.rpc.body import whole_body
+from api.rpc.body import parse_aside, whole_body
 from api.shared.caller import Caller
 from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError
 
@@ -63,6 +64,7 @@ log_customurl_url={url}
 log_customurl_headers=Content-Type: application/x-www-form-urlencoded
 log_customurl_body=id={key}&lat=%LAT&lon=%LON&timestamp=%TIMESTAMP&accuracy=%ACC&speed_mps=%SPD&batt=%BATT
 time_before_logging=30
+accuracy_before_logging=0
 """
 _TEXT = (b"content-type", b"text/plain; charset=utf-8")
 
@@ -104,7 +106,7 @@ class Track:
         if len(body) > _LARGE_BODY:
             # Check the key before parsing megabytes, because nginx does not rate-limit this path.
             await self._checked_url(formats.key_outside_body(query, authorization), client)
-        report = formats.read(query, authorization, body)
+        report = await parse_aside(partial(formats.read, query, authorization), body)
         if report.key is None:
             raise self._invalid_key()
         if report.is_sos:

@@ -14,12 +14,16 @@ from datetime import UTC, datetime
 from typing import Any, Literal
 from urllib.parse import unquote_plus
 
-import orjson
+from common.repair import is_json, parsed_json
 
 Format = Literal["osmand", "traccar_json", "owntracks", "overland"]
 Point = dict[str, Any]
 
 _KEY = re.compile(r"[A-Za-z0-9_-]{43}")
+# These find an SOS and its key in a message that is cut off, or whose form we do not know.
+_SOS_IN_JSON = re.compile(rb'"alarm"\s*:\s*"sos\b', re.IGNORECASE)
+_SOS_IN_FORM = re.compile(rb"(?:^|[&?])alarm=sos\b", re.IGNORECASE)
+_KEY_IN_JSON = re.compile(rb'"device_id"\s*:\s*"([\w-]{43})"')
 _KNOT_MPS = 1852 / 3600
 _KMH_MPS = 1 / 3.6
 _MOST_FIELDS = 200
@@ -107,21 +111,24 @@ def read(query: bytes, authorization: bytes | None, body: bytes) -> Report:
     fields = _form_fields(query)
     report = Report(wants_settings="configure" in fields)
     keys = _keys_outside_body(fields, authorization)
-    body = body.strip()
-    if body.startswith((b"{", b"[")):
-        if _is_sos(fields.get("alarm")):
-            report.add_sos(None)
+    if is_json(body):
         try:
-            parsed = orjson.loads(body)
+            parsed, body = parsed_json(body)
         except ValueError:
             parsed = {}
+            keys += [key.decode() for key in _KEY_IN_JSON.findall(body)]
         for message in parsed if parsed and isinstance(parsed, list) else [parsed]:
             keys.append(_read_json(report, _object(message)))
+        sos_in_body = _SOS_IN_JSON
     else:
+        body = body.strip()
         form = _form_fields(body)
         keys += form.get("id"), form.get("deviceid")
         report.is_unreadable = bool(body) and not form
         _read_osmand(report, fields | form)
+        sos_in_body = _SOS_IN_FORM
+    # Every readable key gets 200, after which the app never sends this message again.
+    report.is_sos = report.is_sos or bool(_SOS_IN_FORM.search(query) or sos_in_body.search(body))
     report.key = _first_key(keys)
     return report
 
@@ -208,8 +215,6 @@ def _read_osmand(report: Report, fields: Mapping[str, str]) -> None:
 
 def _read_json(report: Report, message: Mapping[str, Any]) -> object:
     """Read one of the three JSON formats. Returns the device id in the body, if there is one."""
-    if _is_sos(message.get("alarm")):
-        report.add_sos(None)
     if "_type" in message:
         _read_owntracks(report, message)
     elif "locations" in message:

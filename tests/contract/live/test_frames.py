@@ -10,8 +10,10 @@ import pytest
 from websockets.exceptions import ConnectionClosed
 
 from api.rpc.publications import channel
+from tests.contract.entrances import ODDITIES, Oddity
 from tests.contract.live.conftest import Client, Town
 from tests.support.redis_cluster import TestCluster
+from tests.support.walks import point
 
 Join = Callable[..., Client]
 
@@ -54,6 +56,30 @@ def test_invalid_utf_8_closes_the_connection(client: Client) -> None:
     with client.connection.send_context():
         client.connection.protocol.send_text(b'{"ping": "\xff"}')
     assert client.code() == 1007
+
+
+@pytest.mark.parametrize("odd", ODDITIES.values(), ids=ODDITIES)
+def test_no_odd_character_loses_a_position(town: Town, join: Join, odd: Oddity) -> None:
+    walk = town.walk()
+    client = join(walk.person)
+    client.next()
+    points = [point(speed_mps="NUMBER", name=odd.text)]
+    frame = odd.json({"points": {"journey_id": walk.journey_id, "points": points}})
+    client.connection.send(frame, text=True)
+    assert client.next()["body"]["accepted"] == 1
+
+
+@pytest.mark.parametrize("levels", [65, 300])
+@pytest.mark.parametrize("name", ["ping", "subscribe", "points"])
+def test_a_frame_that_is_nested_too_deeply_is_refused(client: Client, name: str, levels: int):
+    client.connection.send(f'{{"id": 7, "{name}": {{"a": {"[" * levels}{"]" * levels}}}}}')
+    answer = client.next()
+    if name == "points":
+        assert (answer["id"], answer["status"], answer["body"]["code"]) == (7, 400, "SR033")
+    else:
+        assert (answer["type"], answer["code"]) == ("error", "SR033")
+    client.send(ping=1)
+    assert client.next()["type"] == "pong"
 
 
 def test_fragmented_frames_are_reassembled(client: Client) -> None:

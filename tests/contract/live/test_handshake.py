@@ -27,6 +27,12 @@ def test_a_browser_can_send_its_token_as_a_websocket_subprotocol(
     assert client.next()["user_id"] == person
 
 
+def test_the_servers_own_origin_is_accepted(town: Town, join: Join, person: str) -> None:
+    """React Native sends it."""
+    client = join(person, origin=town.gateways[0].url.replace("ws:", "http:"))
+    assert client.next()["user_id"] == person
+
+
 def test_firefoxs_keep_alive_upgrade_connection_header_is_accepted(town: Town, person: str) -> None:
     headers = {
         **bearer(sub=person),

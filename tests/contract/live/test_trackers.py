@@ -305,6 +305,7 @@ def test_the_set_up_links_lead_to_working_settings(walker, client):
 
     owntracks = json.loads(base64.b64decode(settings_in(links["owntracks"])["inline"]))
     assert owntracks["locatorDisplacement"] == 0, "or an iPhone at rest repeats an old position"
+    assert owntracks["ignoreInaccurateLocations"] == 0
     client.post(**apps.owntracks(owntracks["password"], walk[1]) | {"url": here(owntracks["url"])})
 
     overland = settings_in(links["overland"])
@@ -319,6 +320,7 @@ def test_the_set_up_links_lead_to_working_settings(walker, client):
 
     profile = client.get(here(links["gpslogger"].removeprefix("gpslogger://properties/"))).text
     gpslogger = dict(line.split("=", 1) for line in profile.splitlines())
+    assert gpslogger["accuracy_before_logging"] == "0", "or the app drops fixes worse than 40 m"
     fix = walk[4]
     values = {"LAT": fix.lat, "LON": fix.lon, "TIMESTAMP": int(fix.at.timestamp())}
     body = re.sub(

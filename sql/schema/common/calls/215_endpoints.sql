@@ -15,7 +15,8 @@ create table if not exists core.endpoints (
     code_arguments text[] not null default '{}',
     expired_token_grace interval not null default '0',
     needs_key boolean not null default false,
-    replayed_by text
+    replayed_by text,
+    help_arguments jsonb
 );
 comment on table core.endpoints is 'The class of each endpoint. A function that is not listed has the class `reads`, or `writes` if it is VOLATILE.';
 comment on column core.endpoints.endpoint is 'Name of a function of schema api, or a path of the API, such as /auth/codes.';
@@ -29,6 +30,9 @@ comment on column core.endpoints.needs_key is
 comment on column core.endpoints.replayed_by is
 'For a call by link, the function of schema api that takes its token and answers a repeat of its key. '
 'The first response is not stored, because an erasure could not find it, and a contact may have lost access since.';
+comment on column core.endpoints.help_arguments is
+'The arguments, in lower case, with which a call asks for help, and is carried out whatever its URL says. It is {} if '
+'every call does. A function with the argument left_out, such as raise_sos, needs no value here.';
 create index if not exists endpoints_class on core.endpoints (class);
 grant select on core.endpoint_classes, core.endpoints to authenticator;
 

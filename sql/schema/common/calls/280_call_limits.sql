@@ -47,9 +47,13 @@ insert into core.body_limits (endpoint, bytes) values
 ('alert_by_link', 4096),
 ('check_in_by_link', 4096),
 ('connect_contact', 4096),
+('connect_messenger', 4096),
 ('contact_invitation', 4096),
 ('decline_contact', 4096),
+('disconnect_messenger', 4096),
+('record_points_by_link', 4096),
 ('resolve_by_link', 4096),
 ('resume_by_link', 4096),
+('warning_by_link', 4096),
 ('withdraw_contact', 4096)
 on conflict (endpoint) do nothing;
