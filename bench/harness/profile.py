@@ -1,6 +1,6 @@
 """A private local installation (profile) on free ports, so that it can run beside others."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
 from bench.harness.processes import saferoute, temporary_folder
@@ -12,7 +12,7 @@ _TO_BUS = 10_000  # A Redis node's cluster bus port is its client port plus this
 
 
 @contextmanager
-def local_profile() -> Iterator[dict[str, str]]:
+def local_profile(settings: Mapping[str, str] | None = None) -> Iterator[dict[str, str]]:
     """Start a profile with the demo city, and yield the environment variables that select it."""
     at = "127.0.0.1:{}".format
     with temporary_folder() as folder:
@@ -21,6 +21,7 @@ def local_profile() -> Iterator[dict[str, str]]:
             "SAFEROUTE_DATABASE_HOSTS": f"{at(free_port())},{at(free_port())}",
             "SAFEROUTE_ANALYST_ADDRESS": at(free_port()),
             "SAFEROUTE_REDIS_HOSTS": ",".join(map(at, _redis_ports())),
+            **(settings or {}),
         }
         try:
             saferoute(environment, "stack", "up")
