@@ -126,9 +126,9 @@ def application(values: Settings) -> Celery:
         accept_content=["json"],
         timezone="UTC",
         enable_utc=True,
-        # Use the scheduler that stores no state, so that several hosts can run Celery beat. Each
+        # Use a scheduler that stores no state, so that several hosts can run Celery beat. Each
         # host then queues the periodic tasks, which is harmless because they are idempotent.
-        beat_scheduler="celery.beat:Scheduler",
+        beat_scheduler="worker.runtime.scheduler:Scheduler",
         beat_schedule=schedule.ENTRIES,
         beat_max_loop_interval=1,
     )

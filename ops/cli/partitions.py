@@ -7,6 +7,7 @@ from functools import partial
 from itertools import groupby
 from typing import Annotated
 
+import psycopg
 import typer
 from psycopg.rows import dict_row
 
@@ -27,6 +28,7 @@ from ops.shared.errors import OperatorError
 
 _DELETING_S = 1200
 """The time for a backlog of deleted accounts. Exports wait meanwhile, and give up after an hour."""
+_CLOCK = "select stepped_at, leapt_by from core.clock"
 
 app = typer.Typer(help="Manage partitions and archives.", no_args_is_help=True)
 app.command()(health.health)
@@ -83,22 +85,11 @@ def maintain(
         if dry_run:
             runs = [maintenance.preview(connection, entry) for entry in entries]
         else:
-            runs = [maintenance.maintain_set(connection, entry, patience) for entry in entries]
-            # Retention comes first, so that no other step can use up its time.
-            steps: dict[str, Callable[[], object]] = {
-                "archives": partial(retention.delete_expired_archives, connection),
-                "retention": partial(expiry.apply_rules, connection, expired),
-                "indexes": partial(walker_indexes.build, connection, patience),
-                "deletions": partial(deletions.finish, connection, _DELETING_S),
-                # The refresh gets its own session, which gives way to calls. This one must not,
-                # because calls wait for the locks that it takes.
-                "risk": risk.refresh_risk,
-            }
-            for what, step in steps.items():
-                with upkeep.noting_failure(problems, what):
-                    step()
-            if problems:
-                maintenance.record_problems(connection, problems)
+            # A step of the clock queues another run, which is refused while this one is at work.
+            clock = None
+            while clock != (clock := connection.execute(_CLOCK).fetchall()):
+                problems.clear()
+                runs = _maintain(connection, entries, patience, expired, problems)
     if as_json:
         console.show([asdict(run) for run in runs], as_json)
     else:
@@ -106,6 +97,33 @@ def maintain(
     problems += [f"{run.set}: {run.problem}" for run in runs if run.problem]
     if problems:
         raise OperatorError("; ".join(problems))
+
+
+def _maintain(
+    connection: psycopg.Connection,
+    entries: list[upkeep.PartitionSet],
+    patience: float,
+    expired: Counter[str],
+    problems: list[str],
+) -> list[maintenance.Run]:
+    """Run all steps once. Count the expired rows in `expired`, and add failures to `problems`."""
+    runs = [maintenance.maintain_set(connection, entry, patience) for entry in entries]
+    # Retention comes first, so that no other step can use up its time.
+    steps: dict[str, Callable[[], object]] = {
+        "archives": partial(retention.delete_expired_archives, connection),
+        "retention": partial(expiry.apply_rules, connection, expired),
+        "indexes": partial(walker_indexes.build, connection, patience),
+        "deletions": partial(deletions.finish, connection, _DELETING_S),
+        # The refresh gets its own session, which gives way to calls. This one must not,
+        # because calls wait for the locks that it takes.
+        "risk": risk.refresh_risk,
+    }
+    for what, step in steps.items():
+        with upkeep.noting_failure(problems, what):
+            step()
+    if problems:
+        maintenance.record_problems(connection, problems)
+    return runs
 
 
 def _show(runs: list[maintenance.Run], expired: Counter[str]) -> None:

@@ -4,6 +4,7 @@ import psycopg
 import typer
 
 from ops.deployment.checklist.context import connect
+from ops.deployment.checklist.operation import clock_steps
 
 _STALLS = """
 select unnest(says) from ops.concerns()
@@ -15,8 +16,13 @@ where state = 'red' or link = 'absent'
 
 
 def show() -> bool:
-    """Print each stall that the primary sees. Return whether there is one, or it cannot tell."""
+    """Print each stall that the primary sees. Return whether there is one, or it cannot tell.
+
+    A recent step of the clock is printed too, but is no stall.
+    """
     try:
+        for sentence in clock_steps():
+            typer.echo(sentence)
         with connect() as connection:
             found = [sentence for (sentence,) in connection.execute(_STALLS)]
     except psycopg.Error as error:

@@ -6,7 +6,7 @@ select exists(
     select from ops.part_config() as c
     inner join pg_catalog.pg_inherits as i on i.inhparent = c.parent and i.inhrelid = p_period
     cross join lateral (select p.* from core.periods(c.parent) as p order by p.lower_bound limit 1) as oldest
-    where oldest.period = p_period and oldest.upper_bound < now() - c.retention
+    where oldest.period = p_period and oldest.upper_bound < ops.believed_now() - c.retention
         and not exists (select from pg_catalog.pg_inherits as o where o.inhparent = c.parent and o.inhdetachpending)
 )
 $$;

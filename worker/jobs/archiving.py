@@ -12,8 +12,9 @@ _SWITCH_IF_OVERDUE = """
 select pg_switch_wal()
 from pg_stat_archiver
 where
-    now() - coalesce(last_archived_time, stats_reset)
-    > nullif(current_setting('archive_timeout'), '0')::interval
+    clock_timestamp() - coalesce(last_archived_time, stats_reset)
+    not between '0' and current_setting('archive_timeout')::interval
+    and current_setting('archive_timeout') <> '0'
     and not exists (select from pg_ls_archive_statusdir() where name like '%.ready')
 """
 
@@ -23,7 +24,8 @@ def archive_wal() -> None:
     """Close the current WAL segment if PostgreSQL has missed its `archive_timeout`.
 
     After a start or a crash, its checkpointer can sleep for a whole `checkpoint_timeout`, and
-    closes no segment meanwhile. Up to 15 minutes of writes would then exist on one disk only.
+    closes no segment meanwhile. Up to 15 minutes of writes would then exist on one disk only. It
+    also closes none after the clock was set back.
     """
     if settings().backup_config is None:
         return

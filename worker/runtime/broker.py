@@ -4,7 +4,9 @@ kombu rebuilds the connection string from host, port, user and password, and dro
 options. After a failover it would then connect to a standby, which cannot hand out messages.
 """
 
-from datetime import timedelta
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from threading import Timer
 from typing import Any
 
 import psycopg
@@ -13,6 +15,7 @@ from pgmq import Message, PGMQueue
 from psycopg_pool import ConnectionPool
 
 from common.settings import sessions
+from worker.runtime.schedule import LIFETIME
 
 _CONNECTIONS = 3
 """The pool size. One connection is busy polling for tasks, for up to a second per query. The other
@@ -20,6 +23,26 @@ two delete finished tasks.
 """
 _CONNECT_TIMEOUT_S = 5
 """Connection timeout. When it expires, the consumer restarts and retries indefinitely."""
+_OVERRUN_S = 2
+"""How much longer than asked a wait for tasks may last before it is cancelled."""
+
+
+def _cancel(connection: psycopg.Connection[Any]) -> None:
+    with suppress(psycopg.Error):  # If the server is gone, the wait fails by itself.
+        connection.cancel_safe(timeout=_OVERRUN_S)
+
+
+def _expire_by_own_clock(task: Message, hidden_for: timedelta) -> None:
+    """Restate a scheduled task's expiry in this host's time, from its age in the database.
+
+    Celery compares the scheduler's clock with the worker's. If the scheduler's host were behind,
+    every sweep would be discarded.
+    """
+    headers = task.message.get("headers", {})
+    if LIFETIME in headers:
+        age = task.vt - hidden_for - task.enqueued_at
+        expires = datetime.now(UTC) + timedelta(seconds=headers[LIFETIME]) - age
+        headers["expires"] = expires.isoformat()
 
 
 class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
@@ -45,8 +68,20 @@ class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
         assert self.pool is not None
         times = timedelta(seconds=max_poll_seconds), timedelta(milliseconds=poll_interval_ms)
         with self.pool.connection() as connection:
-            connection.execute("select tasks.wait_for_task(%s, %s, %s)", [queue, *times])
-            return self.read_batch(queue, vt, qty, conn=connection)
+            # pg_sleep and statement_timeout go by the database's time of day. If that is set back,
+            # only a cancellation from outside ends the wait.
+            deadline = Timer(max_poll_seconds + _OVERRUN_S, _cancel, [connection])
+            deadline.start()
+            try:
+                with suppress(psycopg.errors.QueryCanceled):
+                    connection.execute("select tasks.wait_for_task(%s, %s, %s)", [queue, *times])
+            finally:
+                deadline.cancel()
+                deadline.join()  # A cancellation that is under way must not hit the next statement.
+            found = self.read_batch(queue, vt, qty, conn=connection)
+        for task in found:
+            _expire_by_own_clock(task, timedelta(seconds=vt or self.vt))
+        return found
 
     def delete(self, queue: str, msg_id: int, conn: Any = None) -> bool:
         assert self.pool is not None

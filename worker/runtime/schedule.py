@@ -5,12 +5,15 @@ from typing import Any
 
 from celery.schedules import BaseSchedule, crontab, schedule
 
+LIFETIME = "lifetime_s"
+"""The header from which the broker works out a task's expiry without trusting this host's clock."""
+
 
 def _entry(task: str, queue: str, when: BaseSchedule, expires_s: float) -> dict[str, Any]:
     """Build a schedule entry. A queued task expires after `expires_s` seconds, so that tasks do not
     pile up while no worker is running.
     """
-    options = {"queue": queue, "expires": expires_s}
+    options = {"queue": queue, "expires": expires_s, "headers": {LIFETIME: expires_s}}
     return {"task": task, "schedule": when, "options": options}
 
 

@@ -43,8 +43,8 @@ select
     l.bytes,
     a.file_name as archive,
     coalesce(
-        p.period is not null and p.upper_bound <= now() - k.retention
-        and coalesce(a.keep_until, '-infinity') <= now(), false
+        p.period is not null and p.upper_bound <= ops.believed_now() - k.retention
+        and coalesce(a.keep_until, '-infinity') <= ops.believed_now(), false
     ) as is_due,
     case
         when p.period is not null and k.retention is not null then greatest(p.upper_bound + k.retention, a.keep_until)

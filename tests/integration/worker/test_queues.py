@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from kombu import Connection, Producer
+from psycopg.types.json import Jsonb
 from pydantic import SecretStr
 
 from common.settings import Settings
@@ -18,6 +19,7 @@ from tests.support.postgres import Primary
 from tests.support.waiting import PATIENCE_S
 from tests.support.workers import Workers, end_sessions, wait_until
 from worker.app import transport_options
+from worker.runtime.schedule import LIFETIME
 
 PROBE = "tests.integration.worker.probe"
 
@@ -84,6 +86,21 @@ def test_the_sweep_and_the_escalation_still_run_after_minutes_in_the_queue(
     tried = "select from core.alert_deliveries where tier = 1 and channel = 'sms' and attempts > 0"
     wait_until(lambda: db.execute(tried).rowcount)
     wait_until(lambda: db.execute("select from core.alerts where tier = 2").rowcount)
+
+
+def test_a_scheduler_whose_clock_is_behind_loses_no_task(workers: Workers) -> None:
+    workers.start("alarm", PROBE)
+    workers.enqueue("alarm", "probe", "ready")
+    wait_until(lambda: workers.probes() == ["ready"])
+    headers = Jsonb({"expires": "2020-01-01T00:00:00+00:00", LIFETIME: 600})
+    with workers.db.transaction():
+        workers.enqueue("alarm", "probe", "behind")
+        workers.db.execute(
+            "update pgmq.q_alarm"
+            " set message = jsonb_set(message, '{headers}', message -> 'headers' || %s)",
+            [headers],
+        )
+    wait_until(lambda: "behind" in workers.probes())
 
 
 def test_a_worker_reconnects_when_the_primary_is_back(workers: Workers, primary: Primary) -> None:

@@ -29,6 +29,10 @@ begin
             from core.alert_steps(p_alert) as s
             where s.tier > p_alert.tier;
             p_alert := core.apply_alert_event(p_alert, 'tier_due', 'time', jsonb_build_object('tier', v_tier));
+        elsif v_kind = 'lapse' and ops.clock_leap() > '0' then
+            -- The alert's time may not really be over, so ask again later.
+            insert into core.owed_messages (alert_id, kind, due_at)
+            values (p_alert.alert_id, v_kind, core.owed_at(p_alert, v_kind));
         elsif v_kind = 'lapse' then
             p_alert := core.apply_alert_event(p_alert, 'lapsed', 'time');
         elsif v_kind = 'reminder' then

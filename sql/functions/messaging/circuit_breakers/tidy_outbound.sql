@@ -10,13 +10,13 @@ begin
     delete from core.outbound_services as s
     where (s.service, s.account) in (
         select o.service, o.account from core.outbound_services as o
-        where o.failed_at < now() - interval '7 days' limit p_limit for update skip locked
+        where o.failed_at < ops.believed_now() - interval '7 days' limit p_limit for update skip locked
     );
     get diagnostics v_removed = row_count;
     delete from core.outbound_turns as t
     where (t.service, t.account, t.lane) in (
         select o.service, o.account, o.lane from core.outbound_turns as o
-        where o.taken_at < now() - interval '2 days' limit p_limit for update skip locked
+        where o.taken_at < ops.believed_now() - interval '2 days' limit p_limit for update skip locked
     );
     get diagnostics v_count = row_count;
     v_removed := v_removed + v_count;
@@ -30,7 +30,7 @@ begin
     where r.ctid = any(array(
         select o.ctid from core.taken_replies as o
         -- A poll that has fallen behind would process a forgotten reply again.
-        where o.taken_at < now() - interval '1 day' and not exists (
+        where o.taken_at < ops.believed_now() - interval '1 day' and not exists (
             select from core.reply_looks as l
             where l.provider = o.provider and l.seen_until <= o.taken_at + interval '1 day'
         )

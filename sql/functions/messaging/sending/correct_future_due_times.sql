@@ -33,5 +33,5 @@ end
 $$;
 
 comment on function core.correct_future_due_times() is
-'Corrects due times after a failover from a primary whose clock was fast. Alerts and deliveries whose creation time is more than 5 s in the future are shifted as if they had been created now. In a test with a clock that was 300 s fast, alerts were sent 300 s late without this function, and at once with it.';
+'Corrects due times after a failover from a primary whose clock was fast, if no sweep has read that clock (see core.read_clock). Alerts and deliveries whose creation time is more than 5 s in the future are shifted as if they had been created now. In a test with a clock that was 300 s fast, alerts were sent 300 s late without this function, and at once with it.';
 grant execute on function core.correct_future_due_times() to saferoute_tasks;

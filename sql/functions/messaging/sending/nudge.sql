@@ -12,6 +12,7 @@ begin
     if not pg_try_advisory_xact_lock(hashtextextended('saferoute nudge', 0)) then
         return 0;
     end if;
+    perform core.read_clock();
     perform core.correct_future_due_times();
     foreach v_queue in array '{alarm,default}'::text [] loop
         select w.* into v_waiting from core.waiting_tasks(v_queue, p_limit) as w;
@@ -34,6 +35,6 @@ end
 $$;
 
 comment on function tasks.nudge(integer) is
-'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds. It also gives out the next slots of limited senders.';
+'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds. It also notices steps of the clock, and gives out the next slots of limited senders.';
 alter function tasks.nudge(integer) owner to saferoute_tasks;
 grant execute on function tasks.nudge(integer) to worker;

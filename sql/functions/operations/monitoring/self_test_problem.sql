@@ -4,7 +4,13 @@ set search_path = core, public, pg_temp
 as $$
 select case
     -- Tests start two minutes apart. After an installation or a restart of PostgreSQL, the first gets as long as any other.
-    when p_now - greatest(t.started_at, t.installed_at, pg_postmaster_start_time()) > interval '4 minutes' then format(
+    when t.started_at > p_now + interval '1 minute' then format(
+        'The last test is dated %s ahead, so the clock was set back. If no new test starts within a minute, restart the workers.',
+        core.format_duration(t.started_at - p_now))
+    when p_now - (
+        select max(s.at) from unnest(array[t.started_at, t.installed_at, pg_postmaster_start_time()]) as s (at)
+        where s.at <= p_now + interval '1 minute'
+    ) > interval '4 minutes' then format(
         'No test has started for %s. %s', core.format_duration(p_now - coalesce(t.started_at, t.installed_at)),
         case
             when (core.queue_state() #>> '{queues,default,oldest_s}')::float8 > 30

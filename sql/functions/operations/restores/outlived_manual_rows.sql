@@ -28,7 +28,7 @@ begin
     end loop;
     return query select m.ctid from core.manual_rows as m
     inner join ops.retentions as r on r.name = case m.table_name when 'alerts' then 'alerts' else 'walks' end
-    where m.deleted_row is not null and m.noted_at < now() - r.kept_for;
+    where m.deleted_row is not null and m.noted_at < ops.believed_now() - r.kept_for;
 end
 $$;
 

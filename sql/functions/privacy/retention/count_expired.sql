@@ -13,7 +13,7 @@ begin
     from ops.partition_periods as p
     where p.parent = 'core.journey_points'::regclass and not core.is_past_keeping(p.parent, p.lower_bound, p.upper_bound);
     execute format('select count(*) from %s as t where %s', v_rule.relations[1], v_rule.due_when) into v_count
-    using (select now() - o.kept_for from ops.retentions as o where o.name = p_name), v_days;
+    using (select ops.believed_now() - o.kept_for from ops.retentions as o where o.name = p_name), v_days;
     return v_count;
 end
 $$;

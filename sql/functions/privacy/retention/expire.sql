@@ -17,7 +17,8 @@ begin
     -- Tell the triggers of the anonymous figures that nobody is being erased, so that the figures stay.
     perform set_config('saferoute.is_expiring', 'on', true);
     for v_rule in
-        select r as entry, r.relations[1] as relation, r.due_when, r.expire_with, now() - o.kept_for as cutoff
+        select r as entry, r.relations[1] as relation, r.due_when, r.expire_with,
+            ops.believed_now() - o.kept_for as cutoff
         from core.retentions as r
         inner join ops.retentions as o on o.name = r.name
         where r.due_when is not null and not o.waits_for_choice and coalesce(r.name = p_name, not r.is_daily)

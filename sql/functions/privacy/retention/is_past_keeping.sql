@@ -4,10 +4,10 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return p_parent = 'core.journey_points'::regclass
-        and exists (select from ops.retentions as r where r.name = 'positions' and p_upper <= now() - r.kept_for)
+        and exists (select from ops.retentions as r where r.name = 'positions' and p_upper <= ops.believed_now() - r.kept_for)
         and not exists (
             select from core.partition_archives as a
-            where a.parent = p_parent and a.lower_bound = p_lower and a.superseded_by is null and a.keep_until > now()
+            where a.parent = p_parent and a.lower_bound = p_lower and a.superseded_by is null and a.keep_until > ops.believed_now()
         );
 end
 $$;

@@ -11,7 +11,7 @@ begin
         select c.parent, p.period
         from ops.part_config() as c cross join lateral core.periods(c.parent) as p
         -- Copy from each period only once, because pg_partman holds its lock from its first period on.
-        where p.upper_bound < now() - c.retention and p.period <> all(core.prepared_periods())
+        where p.upper_bound < ops.believed_now() - c.retention and p.period <> all(core.prepared_periods())
     loop
         if current_setting('lock_timeout') = '0' then
             perform set_config('lock_timeout', '200ms', true);

@@ -9,6 +9,10 @@ select case
     when p_period.period <> all(core.prepared_periods())
         and exists (select from core.open_alerts_of_period(p_period.period))
         then 'an open alert needs its positions'
+    when ops.clock_leap() > '0' and exists (
+        select from ops.part_config() as c
+        where c.parent = p_period.parent and p_period.upper_bound > ops.believed_now() - c.retention
+    ) then 'the clock has only just leapt ahead'
     else core.retention_mistake(p_period.parent)
 end
 $$;

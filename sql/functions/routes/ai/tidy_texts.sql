@@ -11,8 +11,8 @@ begin
         from core.segment_texts as o
         -- Also delete texts that are still unwritten after a day, because they failed or their model is gone. They can
         -- then be requested again.
-        where o.asked_at < now() - interval '60 days'
-            or o.state <> 'ready' and o.asked_at < now() - interval '1 day' and coalesce(o.claimed_until, '-infinity') < now()
+        where o.asked_at < ops.believed_now() - interval '60 days'
+            or o.state <> 'ready' and o.asked_at < ops.believed_now() - interval '1 day' and coalesce(o.claimed_until, '-infinity') < now()
         limit p_limit
     ));
     get diagnostics v_removed = row_count;

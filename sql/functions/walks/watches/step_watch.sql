@@ -57,7 +57,10 @@ begin
             when p_now >= greatest(watch.state_since + watch.grace, watch.answer_by) then 'grace_over' end;
     end if;
     if v_event is null and p_now > greatest(v_known_at, watch.expected_at) + interval '24 hours' then
-        v_event := 'given_up';
+        -- A leap of the clock must not end a watch before its alarm.
+        v_event := case
+            when p_now - ops.clock_leap() > greatest(v_known_at, watch.expected_at) + interval '24 hours' then 'given_up'
+        end;
     end if;
     if v_event is not null then
         v_applied := core.with_watch_event(watch, v_event, p_now, case when v_event in ('concern', 'grace_over', 'silent_grace_over') then v_concern end);

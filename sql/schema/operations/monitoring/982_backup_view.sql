@@ -19,7 +19,7 @@ select
     v.says,
     -- Act soon after a promotion, and see soon that a problem is over. But each attempt to back up
     -- forces a checkpoint, so wait longer after other failures.
-    v.state <> 'unknown' and b.examined_at < now() - case
+    v.state <> 'unknown' and now() - b.examined_at not between interval '-1 minute' and case
         when b.lacks_own_backup or (v.state <> 'green' and b.failure is null) then interval '30 seconds'
         else interval '5 minutes'
     end as is_due
@@ -41,6 +41,10 @@ cross join
         (
             5, b.ended_at < now() - interval '2 days',
             'red', 'The newest backup is over two days old. Run `saferoute backup`.'
+        ),
+        (
+            5, b.ended_at > now() + interval '1 minute',
+            'red', 'The newest backup is dated in the future. Check the clock, and run `saferoute backup health`.'
         ),
         (
             6, b.examined_at < now() - interval '1 hour',

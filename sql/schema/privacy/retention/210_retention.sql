@@ -25,7 +25,7 @@ comment on column core.retentions.relations is 'The tables that hold the data; e
 comment on column core.retentions.description is 'The data, in words for a privacy notice.';
 comment on column core.retentions.kept_for is 'The retention. If it is null, a rule with needs_choice follows the retention of positions in partman.part_config, and the data of any other rule is kept until the event in "counted".';
 comment on column core.retentions.counted is 'The words that follow the retention: from when it is counted, or until when the data is kept.';
-comment on column core.retentions.due_when is 'An SQL condition that is true for an expired row t. $1 is now() minus the retention, and $2 is the result of core.days_with_positions. It is null if ops.expire does not delete this data.';
+comment on column core.retentions.due_when is 'An SQL condition that is true for an expired row t. $1 is ops.believed_now() minus the retention, and $2 is the result of core.days_with_positions. It is null if ops.expire does not delete this data.';
 comment on column core.retentions.expire_with is 'The function in schema core that takes an array of expired rows and $1, and runs while their walkers are locked. If it is null, the rows are deleted.';
 comment on column core.retentions.is_daily is 'Whether only the daily maintenance applies the rule. Workers apply the others every ten minutes.';
 comment on column core.retentions.needs_choice is 'Whether the rule waits for the operator''s choice (core.retention_choice) in a migrated installation.';

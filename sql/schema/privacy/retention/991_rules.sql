@@ -16,10 +16,10 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'alert_positions', '{core.alert_positions}', 'Positions sent during an alert', null,
     'until the alert ends, and for another hour if a contact has closed it',
     'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at is not null
-        and (a.ended_by_role is distinct from ''contact'' or a.ended_at < now() - interval ''1 hour'') offset 0)'
+        and (a.ended_by_role is distinct from ''contact'' or a.ended_at < ops.believed_now() - interval ''1 hour'') offset 0)'
 ),
 ('analyses', '{core.route_analyses}', 'Routes that a person had analysed', '1 day', 'after the request', 'asked_at < $1'),
-('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < now()'),
+('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < ops.believed_now()'),
 ('codes', '{core.codes}', 'One-time codes, with the address that they were sent to', '1 hour', 'after they expire', 'expires_at < $1'),
 (
     'held_contacts', '{core.alert_recipients}', 'The copy of a walker''s contacts that an alert holds', '1 hour',
@@ -44,12 +44,12 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ('inbox', '{core.inbox_entries}', 'Notifications in the app, with an alert''s position and text', '30 days', 'after they were sent', 'told_at < $1'),
 (
     'incidents', '{core.incident_reports}', 'Incidents that a person reported, with their place and note', '2 years',
-    'after the report, or 30 days after it was refused or withdrawn', 'expires_at < now()'
+    'after the report, or 30 days after it was refused or withdrawn', 'expires_at < ops.believed_now()'
 ),
 ('left_trackers', '{core.left_trackers}', 'Where a tracker lay that its owner did not carry', '1 day', 'after it was received', 'noted_at < $1'),
 ('live_changes', '{core.live_changes}', 'The last eight digits of the id of a walk or inbox that has changed', '5 minutes', 'after the change', 'changed_at < $1'),
 ('live_positions', '{core.live_positions}', 'The newest position of a walk, for those who watch it', '1 day', 'after it was recorded', 'recorded_at < $1'),
-('message_counts', '{core.message_counts}', 'The number of messages for each person and address', null, 'until its limit no longer counts it', 'expires_at < now()'),
+('message_counts', '{core.message_counts}', 'The number of messages for each person and address', null, 'until its limit no longer counts it', 'expires_at < ops.believed_now()'),
 ('messages', '{core.outbound_messages}', 'Messages that are not about alerts, with their address', '30 days', 'after they were queued', 'created_at < $1'),
 (
     'messengers', '{core.contact_messengers}', 'The ntfy topic or Telegram chat of a contact', null,
@@ -58,7 +58,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
         and not exists (select from core.alert_recipients as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
 ),
 ('phone_clocks', '{core.phone_clocks}', 'How far a phone''s clock is wrong', '1 day', 'after its last position', 'heard_at < $1'),
-('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= now()'),
+('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= ops.believed_now()'),
 ('trackers', '{core.trackers}', 'Tracker apps, and when each was last heard', '90 days', 'after the person has removed them', 'revoked_at < $1');
 
 -- ops.expire does not delete these. They last until somebody deletes them, or they are outside the database.
@@ -94,7 +94,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'manual_rows', '{core.manual_rows}',
     'For repairs: the ids of rows that a DBA or a migration changed, the overwritten values of walks, alerts and messages, and the open walks and alerts that they deleted', '36 days',
     'after the statement, or as long as backups. A value goes at most a day after its own row expires',
-    'noted_at < least($1, now() - (select r.kept_for from core.retentions as r where r.name = ''decisions''))
+    'noted_at < least($1, ops.believed_now() - (select r.kept_for from core.retentions as r where r.name = ''decisions''))
         or ctid in (select core.outlived_manual_rows())', true
 ),
 ('deleted_accounts', '{core.deleted_accounts}', 'The id of a deleted account', '1 day', 'after its erasure was verified', 'erased_at < $1', true),

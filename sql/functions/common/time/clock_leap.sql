@@ -1,0 +1,10 @@
+create or replace function ops.clock_leap() returns interval
+language sql stable parallel safe security definer
+set search_path = core, public, pg_temp
+as $$
+select coalesce(max((core.clock_after(c, greatest(now(), c.read_at))).leapt_by), '0') from core.clock as c
+$$;
+
+comment on function ops.clock_leap() is
+'Returns how far the clock has leapt ahead in the last twelve hours, or zero, even if no worker has noticed it yet.';
+grant execute on function ops.clock_leap() to operator, saferoute_api, saferoute_tasks;
