@@ -106,7 +106,13 @@ def _run_profile(listen: str | None) -> NoReturn:
     if listen:
         environment.write(file, {**environment.read(file), GATEWAY_HOST: listen})
         profile = open_profile(must_start=True)
-    foreground.serve(profile, profile.variables, startup.boot if service.is_meant() else stack.up)
+    foreground.serve(profile, profile.variables, _start_profile)
+
+
+def _start_profile() -> None:
+    startup.boot()
+    if not service.is_meant():  # A service is installed and updated by the operator's `stack up`.
+        stack.up()
 
 
 def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
@@ -137,4 +143,4 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
         "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
         "SAFEROUTE_API_PROCESSES": str(sharing),
     }
-    foreground.serve(profile, variables, lambda: startup.start_services(profile, False))
+    foreground.serve(profile, variables, lambda: startup.start_gateway_first(profile, False))

@@ -2,6 +2,9 @@
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+
+import psycopg
 
 from common.providers.providers_file import ProvidersFileError
 from common.providers.senders import senders
@@ -12,7 +15,7 @@ from ops.deployment import cluster_state
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, own_profile
 from ops.deployment.ha import replicas as members
 from ops.deployment.install.findings import Finding, Level
-from ops.deployment.local import service
+from ops.deployment.local import redis_nodes, service
 from ops.servers.processes import answers
 
 _CONCERNS = {
@@ -118,12 +121,21 @@ def own_changes(_: Settings) -> Verdicts:
     yield from found or [("ok", "no added object, right or setting endangers alerts or privacy")]
 
 
+def clock_steps() -> list[str]:
+    """Return a sentence if the primary's clock has stepped lately. An old schema notes no steps."""
+    with suppress(psycopg.errors.UndefinedFunction), connect() as connection:
+        return [says for (says,) in connection.execute("select ops.clock_step()") if says]
+    return []
+
+
 def concerns(_: Settings) -> Iterator[Finding]:
     """Report what the operator's page shows: red as a problem, and yellow as a warning."""
     with connect() as connection:
         rows = connection.execute("select concern, state, says, manual from ops.concerns()")
         found = sorted(rows.fetchall())
         ((passed_at, age_s, duration_s, failure),) = connection.execute(_SELF_TEST).fetchall()
+    for sentence in clock_steps():
+        yield Finding("clock", "warning", f"{sentence} (docs/explanations/clock.md)")
     for concern, state, says, manual in found:
         subject, all_is_well = _CONCERNS.get(concern, (concern.replace("_", "-"), None))
         if state == "red" or (state == "yellow" and all_is_well):
@@ -234,6 +246,8 @@ def availability(_: Settings) -> Verdicts:
                 "`saferoute stack up`"
             ),
         )
+    for sentence in redis_nodes.notices(profile):
+        yield "problem", sentence
     urls = {
         each.name: each.ready_url
         for each in profile.processes

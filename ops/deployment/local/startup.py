@@ -2,6 +2,7 @@
 
 import os
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -13,16 +14,23 @@ from common.settings import environment_file, settings
 from common.system import priority
 from ops.database.backups import beside
 from ops.database.schema import installation
-from ops.deployment.local import backups, databases, environment, interruptions, scaling, unfinished
+from ops.deployment.local import (
+    backups,
+    databases,
+    environment,
+    interruptions,
+    redis_nodes,
+    scaling,
+    unfinished,
+)
 from ops.deployment.local.profile import Profile, find_profile
 from ops.deployment.local.programs import supervisors_configuration
-from ops.servers import alarm_calls, connections, redis_cluster
+from ops.servers import alarm_calls, connections
 from ops.servers import roll as rolling
 from ops.servers.counts import Budget
 from ops.servers.ports import listens, refuse_taken_ports
 from ops.servers.processes import PLAYGROUND, STAND_IN
 from ops.servers.roll import Member
-from ops.shared import logins
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -32,9 +40,10 @@ _FOR_TRIALS = (STAND_IN, PLAYGROUND)
 
 
 def boot() -> None:
-    """Start the public server's programs after a reboot.
+    """Start an existing installation's programs after a reboot.
 
-    The standbys start last, so that a slow standby cannot delay the handling of SOS calls.
+    An SOS needs only the primary, the gateway, the lane and an alarm worker. So these start before
+    anything else is waited for, and keep running if something else fails.
     """
     profile = find_profile()
     with profile.lock():
@@ -47,11 +56,29 @@ def boot() -> None:
             return
         unfinished.refuse_unfinished(profile)
         databases.start_primary(profile)
-        _start_redis(profile)
         changed = installation.install()
-        _start_gateway(profile)
-        start_services(profile, changed)
-        start_followers(profile)
+        _start_each(
+            partial(redis_nodes.launch, profile),
+            partial(start_gateway_first, profile, changed),
+            partial(start_followers, profile),
+        )
+
+
+def start_gateway_first(profile: Profile, schema_changed: bool) -> None:
+    """Start the services so that the gateway does not wait for the route engine."""
+    _start_each(partial(_start_gateway, profile), partial(start_services, profile, schema_changed))
+
+
+def _start_each(*steps: Callable[[], object]) -> None:
+    """Run every step, even if an earlier one fails. Then raise the first failure."""
+    failures = []
+    for start in steps:
+        try:
+            start()
+        except (OperatorError, OSError) as error:
+            failures.append(error)
+    if failures:
+        raise failures[0]
 
 
 def start_or_update(profile: Profile, restart: bool | None) -> None:
@@ -69,7 +96,12 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
     # The phase `post` drops what the previous code uses, so it waits until that code has stopped.
     is_rolling = _is_serving(profile)
     changed = start_database(profile, "pre" if is_rolling else None)
-    start_followers(profile)
+    try:
+        start_followers(profile)
+    except OperatorError:
+        if not is_rolling:  # An SOS needs neither Redis nor a standby.
+            start_gateway_first(profile, changed)
+        raise
     _make_room(profile, restart)
     start_services(profile, changed)
     if is_rolling:
@@ -143,16 +175,21 @@ def start_database(profile: Profile, phase: str | None = None) -> bool:
 
 def start_followers(profile: Profile) -> None:
     """Start Redis and the standbys. A standby that cannot catch up is copied afresh."""
+    _start_each(partial(redis_nodes.start, profile), partial(_start_standbys, profile))
+
+
+def _start_standbys(profile: Profile) -> None:
     for standby in profile.standbys:
         databases.start_standby(profile, standby)
     databases.admit_analysts(profile)
-    _start_redis(profile)
 
 
 def start_services(profile: Profile, schema_changed: bool) -> None:
     """Start Safe Route's processes, nginx and, if configured, the program that mirrors backups."""
-    start_ours(profile, schema_changed=schema_changed)
-    _start_gateway(profile)
+    _start_each(
+        partial(start_ours, profile, schema_changed=schema_changed),
+        partial(_start_gateway, profile),
+    )
     if port := profile.ports.get(PLAYGROUND):
         profile.supervisor.wait(PLAYGROUND, partial(listens, "127.0.0.1", port))
     if profile.destination.is_mirrored:
@@ -207,31 +244,6 @@ def _require_consent(profile: Profile, what: str, restart: bool | None) -> None:
             "The change was not applied, because it needs a restart that interrupts the service. "
             f"At a quiet moment, run `{interruptions.RESTART_NOW}`."
         )
-
-
-def _start_redis(profile: Profile) -> None:
-    password, mark = logins.password("redis_password"), profile.servers / "redis.ready"
-    if not mark.exists():
-        for node in profile.redis:
-            profile.supervisor.stop_process(node.name)
-            node.empty()
-    databases.configure_redis(profile)
-    first, last = profile.redis[0], profile.redis[-1]
-    title = f"Redis Cluster on 127.0.0.1:{first.port} to {last.port}"
-    with step(title if first.bus_port else f"Redis on 127.0.0.1:{first.port}"):
-        for node in profile.redis:
-            profile.supervisor.start_process(node.name)
-        for node in profile.redis:
-            profile.supervisor.wait(node.name, partial(node.answers, password))
-        if not mark.exists() and first.bus_port:
-            redis_cluster.create(profile.redis, password)
-        mark.touch()
-        try:
-            redis_cluster.wait_until_whole(profile.redis, password)
-        except OperatorError as error:
-            raise OperatorError(
-                f"{error} See docs/how-to/look-after-replicas.md#redis-cluster."
-            ) from error
 
 
 def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
