@@ -3,13 +3,13 @@
 import re
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
 
 import typer
 
-from ops.database.backups import damage, notes, passphrase, pgbackrest, timelines
+from ops.database.backups import damage, future, notes, passphrase, pgbackrest, timelines
 from ops.database.backups import health as backup_health
 from ops.database.backups.health import megabytes
 from ops.database.backups.pgbackrest import Backup, BackupError, Repository
@@ -55,8 +55,8 @@ def backup(
     """Make a backup: a full one once a week, otherwise an incremental one.
 
     The platform keeps running. Afterwards, backups that are not needed to restore the last
-    SAFEROUTE_BACKUP_DAYS days are deleted. The command does nothing on a standby's host, so it is
-    safe to schedule it on every database host.
+    SAFEROUTE_BACKUP_DAYS days are deleted, and all others are verified. The command does nothing on
+    a standby's host, so it is safe to schedule it on every database host.
     """
     if context.invoked_subcommand:
         return
@@ -79,6 +79,8 @@ def backup(
         f"Backup {made.label}, {made.kind}: {megabytes(made.stored_bytes)} "
         f"of {megabytes(made.database_bytes)}, {(made.ended - made.began).total_seconds():.0f} s."
     )
+    if not due:
+        _verify_quietly(repository)
 
 
 @app.command("list")
@@ -123,29 +125,43 @@ def _unreachable(archive: timelines.Archive) -> str:
 def verify() -> None:
     """Verify the checksum of every backup file, and look for missing WAL.
 
-    It fails if the newest data cannot be restored. The other commands then know what is damaged.
+    The exit code is 1 if a new backup is needed. The other commands then know what is damaged.
     Intact files do not prove that a server can start from them, so test a restore now and then.
     """
     repository = pgbackrest.open_repository()
     if mismatch := passphrase.mismatch(repository):
         raise OperatorError(mismatch)
-    report, backups = damage.verify(repository), repository.backups()
-    damaged = damage.known(repository, backups)
-    typer.echo(report)
-    if damaged:
+    found = damage.verify(repository, typer.echo)
+    archive, listed = timelines.read(repository), repository.backups()
+    if damaged := found.damaged | damage.lost(repository, listed):
         typer.echo(f"Damaged, and of no use for a restore: {', '.join(sorted(damaged))}.")
-    if _is_newest_damaged(backups, damaged) or ("status: error" in report and not damaged):
-        raise OperatorError("The backups are damaged. Run `saferoute backup --full`.")
-    archive = timelines.read(repository)
     if periods := _unreachable(archive):
         typer.echo(f"WAL is missing, so you cannot restore to a time {periods}.")
-    if archive.backups and (gap := archive.way_to(datetime.now(UTC))[2]):
-        raise OperatorError(f"{gap}. Run `saferoute backup`.")
+    problems = []
+    if found.new or _is_newest_damaged(listed, archive):
+        problems.append("The backups are damaged. Run `saferoute backup --full`.")
+    with suppress(OperatorError):  # No backup is usable, which has been said.
+        if gap := archive.way_to(datetime.now(UTC))[2]:
+            problems.append(f"{gap}. Run `saferoute backup`.")
+    if problems:
+        typer.echo(" ".join(problems), err=True)
+        raise typer.Exit(1)
 
 
-def _is_newest_damaged(backups: list[Backup], damaged: set[str]) -> bool:
+def _verify_quietly(repository: Repository) -> None:
+    """Verify the backups, and speak only of new damage. The next `--due` then replaces them."""
+    if new := damage.verify(repository, lambda _: None).new:
+        typer.echo(
+            f"Warning: The verification has found damage in {damage.listed(new)}. The platform "
+            "makes a full backup within minutes. Check the backups' disk.",
+            err=True,
+        )
+        _examine(repository)
+
+
+def _is_newest_damaged(listed: list[Backup], archive: timelines.Archive) -> bool:
     """Return whether the newest backup is known to be damaged, or one that it builds on."""
-    return bool(backups) and backups[-1].label in damaged
+    return bool(listed) and listed[-1] not in archive.backups
 
 
 @app.command()
@@ -155,8 +171,9 @@ def health(as_json: console.AsJson = False) -> None:
     Each problem comes with advice. For monitoring, the exit code is 0 if no problem is rated red, 1
     if one is, and 2 if the check itself failed. Red means that some point in time cannot be
     restored, now or soon: there is no backup from the last two days, the backup folder is missing
-    or too full for the next full backup, the last backup failed, WAL is not being archived, or some
-    WAL since the newest backup is missing. Only `verify` finds damage inside a file.
+    or too full for the next full backup, the last backup failed, WAL is not being archived, some
+    WAL since the newest backup is missing, a backup is dated in the future, or the nightly
+    verification is overdue or has found damage that no full backup has made up for.
     """
     found = backup_health.read(pgbackrest.open_repository())
     if as_json:
@@ -180,16 +197,20 @@ def catch_up(repository: Repository) -> Backup | None:
                 return None
     except OperatorError:
         return None
-    if not _examine(repository):
+    found = _examine(repository)
+    if not (found.needs_backup or found.needs_verification):
         return None
     try:
-        return _attempt(repository)
+        made = _attempt(repository) if found.needs_backup else None
+        if found.needs_verification or (made and made.kind == "full"):
+            _verify_quietly(repository)
+        return made
     finally:
         _examine(repository)
 
 
-def _examine(repository: Repository) -> bool:
-    """Note the backups' problems, and return whether a backup is needed."""
+def _examine(repository: Repository) -> backup_health.Health:
+    """Note the backups' problems, and return them."""
     try:
         found = backup_health.read(repository)
     except (OperatorError, OSError) as error:
@@ -198,7 +219,7 @@ def _examine(repository: Repository) -> bool:
     if found.newest:  # A restore takes the note back too, and an older release noted no timeline.
         notes.write(ended_at=found.newest.ended, timeline=found.newest.timeline)
     notes.write(examined_at="now", state=found.state, problems=" ".join(found.problems) or None)
-    return found.needs_backup
+    return found
 
 
 def _attempt(repository: Repository, *, full: bool = False, prepares: bool = False) -> Backup:
@@ -230,16 +251,25 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
 
 
 def _run(repository: Repository, *, full: bool) -> None:
-    known = repository.backups()
+    known, archive = repository.backups(), timelines.read(repository)
+    ahead = future.among(known)
+    if ahead and not (full or future.are_dispensable(known)):
+        raise OperatorError(f"Every backup is dated in the future. {future.ADVICE}.")
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
-    is_full = full or is_due or _is_newest_damaged(known, damage.known(repository, known))
-    kind = "full" if is_full else "incr"
+    is_in_doubt = _is_newest_damaged(known, archive) or backup_health.calls_for_full(archive)
+    kind = "full" if full or ahead or is_due or is_in_doubt else "incr"
+    may_expire = not notes.has_clock_leapt()
     if kind == "full" and known:
-        _require_room(repository, known)
-    with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:
+        _require_room(repository, known, may_expire=may_expire)
+    options = [f"--type={kind}", "--log-level-console=detail"]
+    options += [] if may_expire else ["--no-expire-auto"]
+    with (
+        future.replaced(repository, known),
+        watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch,
+    ):
         try:
-            repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
+            repository.run("backup", *options, watch=watch)
         except BackupError as error:
             # Name the free space, because pgBackRest may report a full disk as a missing file.
             if (free := backup_health.free_bytes(repository)) is None:
@@ -248,12 +278,13 @@ def _run(repository: Repository, *, full: bool) -> None:
             raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
 
 
-def _require_room(repository: Repository, known: list[Backup]) -> None:
+def _require_room(repository: Repository, known: list[Backup], *, may_expire: bool) -> None:
     """Refuse a full backup that would fill the disk, because WAL archiving would then fail too."""
     needed = backup_health.full_backup_bytes(known, known[-1].database_bytes)
     if (free := backup_health.free_bytes(repository)) is None or free >= needed:
         return
-    repository.run("expire")  # A shorter retention would otherwise apply only after a backup.
+    if may_expire:  # A shorter retention would otherwise apply only after a backup.
+        repository.run("expire")
     if (free := backup_health.free_bytes(repository) or 0) < needed:
         raise OperatorError(
             f"The backup was not begun. {repository.location} has {megabytes(free)} free, and it "

@@ -9,14 +9,14 @@ from typing import Any
 import psycopg
 
 from common.settings import settings
-from ops.database.backups import notes, passphrase, pgbackrest, timelines
+from ops.database.backups import damage, future, notes, passphrase, pgbackrest, timelines
 from ops.database.backups.destination import Mirror
 from ops.database.backups.pgbackrest import Backup, Repository
 from ops.shared.errors import OperatorError
 
 _TOO_OLD = timedelta(days=2)
-"""The health check fails if the newest backup is older than this. Backups are made daily, so this
-allows for one missed backup.
+"""The health check fails if the newest backup or verification is older than this. Both are made
+daily, so this allows for one missed night.
 """
 _MIRROR_TOO_OLD = timedelta(minutes=30)
 """The health check fails if the copy on the other machine is older than this. The copy is updated
@@ -50,6 +50,7 @@ class Health:
     newest: Backup | None = None
     needs_backup: bool = False
     """Whether a backup is called for now, and has a chance to succeed."""
+    needs_verification: bool = False
 
     def add_problem(self, state: str, sentence: str) -> None:
         """Record a problem whose severity `state` is "yellow" or "red". The overall state is the
@@ -75,6 +76,8 @@ def read(repository: Repository) -> Health:
             "backups": len(archive.backups),
             "newest backup ended": newest and newest.ended,
             "restorable from": archive.backups[0].ended if newest else None,
+            "verified": archive.verification.at,
+            "damaged files": len(archive.verification.damaged),
             "WAL archived last": last_at,
             "WAL files that wait": waiting,
             "free bytes": free_bytes(repository),
@@ -110,6 +113,8 @@ def read(repository: Repository) -> Health:
         )
     else:
         _check_newest(found, archive, timeline, last_wal)
+        _check_verification(found, archive)
+        _check_dates(found, archive.backups)
     _check_room(found, repository)
     if mismatch := passphrase.mismatch(repository):
         found.add_problem("red", mismatch)
@@ -175,6 +180,46 @@ def _check_newest(
     found.needs_backup = is_mendable or newest.timeline < timeline
 
 
+def is_unread(archive: timelines.Archive) -> bool:
+    """Return whether the nightly verification is overdue, or is dated in the future."""
+    if not archive.backups:
+        return False
+    age = datetime.now(UTC) - (archive.verification.at or archive.backups[0].ended)
+    return not -future.SKEW <= age <= _TOO_OLD
+
+
+def calls_for_full(archive: timelines.Archive) -> bool:
+    """Return whether the files that the next backup would build on cannot be trusted.
+
+    An overdue verification asks for one full backup a day, or a lasting cause would fill the disk.
+    """
+    yesterday = datetime.now(UTC) - timedelta(days=1)
+    has_new_full = any(each.kind == "full" and each.ended > yesterday for each in archive.backups)
+    return bool(archive.verification.new) or (is_unread(archive) and not has_new_full)
+
+
+def _check_verification(found: Health, archive: timelines.Archive) -> None:
+    if new := archive.verification.new:
+        found.add_problem(
+            "red",
+            f"The verification has found damage in {damage.listed(new)}. Check the backups' disk, "
+            "and run `saferoute backup --full`.",
+        )
+    found.needs_verification = is_unread(archive)
+    if found.needs_verification:
+        found.add_problem(
+            "red", "The nightly verification of the backups is overdue. Run `saferoute backup`."
+        )
+    found.needs_backup |= calls_for_full(archive)
+
+
+def _check_dates(found: Health, backups: Sequence[Backup]) -> None:
+    if ahead := future.among(backups):
+        text = f"The backup {ahead[-1].label} is dated in the future. {future.ADVICE}."
+        found.add_problem("red", text)
+        found.needs_backup, found.needs_verification = future.are_dispensable(backups), False
+
+
 def missing_folder(repository: Repository) -> str | None:
     """Return a sentence if the repository's folder does not exist, as after a lost mount."""
     if repository.folder is None or repository.folder.is_dir():
@@ -231,5 +276,7 @@ def _days(age: timedelta) -> str:
 
 
 def _ago(age: timedelta) -> str:
+    if age < -future.SKEW:
+        return "dated in the future"
     minutes = int(age.total_seconds() / 60)
     return f"{minutes} min ago" if minutes < 120 else f"{minutes // 60} h ago"

@@ -25,6 +25,11 @@ def is_due() -> bool:
     return bool(_ask(sql.SQL("select is_due from ops.backups")))
 
 
+def has_clock_leapt() -> bool:
+    """Return whether the date has only just leapt ahead, so that nothing may expire by it."""
+    return bool(_ask(sql.SQL("select ops.clock_leap() > '0'")))
+
+
 def _ask(statement: sql.SQL | sql.Composed) -> Any:
     """Return a statement's value, or None if there is no primary or its schema is too old."""
     with suppress(psycopg.Error), psycopg.connect(settings().admin_conninfo) as connection:

@@ -53,6 +53,8 @@ class Backup:
     stop_lsn: int
     is_damaged: bool
     builds_on: tuple[str, ...] = ()
+    start_lsn: int = 0
+    annotations: Mapping[str, str] = field(default_factory=dict, compare=False)
 
     @property
     def timeline(self) -> int:
@@ -92,16 +94,25 @@ class Repository:
     pgBackRest runs directly on this machine.
     """
 
-    def run(self, *arguments: str, watch: Watch | None = None, stdin: str | None = None) -> str:
+    def run(
+        self,
+        *arguments: str,
+        watch: Watch | None = None,
+        stdin: str | None = None,
+        is_idle: bool = False,
+    ) -> str:
         """Run pgBackRest as `postgres` and return its output.
 
-        If `watch` is given, it is called with each line of output as the line arrives.
+        If `watch` is given, it is called with each line of output as the line arrives. With
+        `is_idle`, pgBackRest gives way to others for the CPU and the disk.
         """
         if shutil.which("pgbackrest") is None:
             raise OperatorError("pgbackrest is not installed: run `deploy/local/packages.sh run`")
         as_user = cluster.postgres_user() if os.geteuid() == 0 and not self.inside else None
         switch = ("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--")
         begin = (*self.inside, *switch) if self.inside else ()
+        if is_idle:
+            begin = (*begin, "nice", "ionice", "--ignore", "--class=idle")
         lines = []
         with (
             tempfile.TemporaryFile("w+") as complaints,
@@ -342,6 +353,8 @@ def _backup(entry: Mapping[str, Any]) -> Backup:
         stop_lsn=lsn(entry["lsn"]["stop"]),
         is_damaged=bool(entry["error"]),
         builds_on=tuple(entry["reference"] or ()),
+        start_lsn=lsn(entry["lsn"]["start"]),
+        annotations=entry.get("annotation") or {},
     )
 
 

@@ -70,6 +70,7 @@ class Way:
     segments: Sequence[str] = ()
     """The WAL segments that a recovery to the end of the archive is expected to replay."""
     gap: timelines.Gap | None = None
+    numbering: timelines.Numbering = timelines.Numbering()  # noqa: RUF009
 
     @property
     def since(self) -> datetime:
@@ -117,13 +118,15 @@ def find_way(repository: Repository, moment: datetime | None, earlier: Way | Non
     `earlier` plan had the same gap.
     """
     archive = timelines.read(repository)
-    found, timeline, gap = archive.way_to(moment or datetime.now(UTC))
+    # The newest backup may be dated in the future, if a clock is wrong or has been.
+    latest = max([datetime.now(UTC), *(each.ended for each in archive.backups)])
+    found, timeline, gap = archive.way_to(moment or latest)
     if gap and moment:
         raise OperatorError(f"{gap}. {_OTHER_TIME}")
     if gap and not (earlier and earlier.gap == gap):
         typer.echo(f"Warning: {gap}. All later data will be MISSING from it.", err=True)
     segments = [each for each in archive.needed(found, timeline) if not gap or each < gap.first]
-    return Way(moment, found, timeline, archive.newest_segment_at, segments, gap)
+    return Way(moment, found, timeline, archive.newest_segment_at, segments, gap, archive.numbering)
 
 
 def require_room(folder: Path, way: Way) -> None:
@@ -226,7 +229,7 @@ def wait_until_recovered(
         time.sleep(0.2)
     # PostgreSQL takes a file that it cannot read for the end of the archive.
     if way.moment is None and (done := _DONE.search(said())):
-        left = [each for each in way.segments if timelines.start_of(each) > lsn(done[1])]
+        left = [each for each in way.segments if way.numbering.start_of(each) > lsn(done[1])]
         if left:
             typer.echo(
                 f"Warning: The replay ended before the WAL file {left[0]}, which is archived. All "

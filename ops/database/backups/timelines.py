@@ -11,13 +11,34 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from ops.database.backups import damage
+from ops.database.backups.damage import Verification
 from ops.database.backups.pgbackrest import Backup, Repository, lsn
 from ops.shared.errors import OperatorError
 
-# The number of WAL segments per 4 GB. The last 8 hex digits of a WAL file name count the segments,
-# and wrap around at this number.
-_SEGMENTS_PER_LOG = 256
-_SEGMENT_BYTES = 2**32 // _SEGMENTS_PER_LOG
+_LOG_BYTES = 2**32
+"""The last 8 hex digits of a segment's name count the segments within this much WAL."""
+_USUAL_BYTES = 2**24
+_POSSIBLE_BYTES = [2**power for power in range(20, 31)]
+
+
+@dataclass(frozen=True)
+class Numbering:
+    """Converts between the names of WAL segments of a given size, their numbers and LSNs."""
+
+    segment_bytes: int = _USUAL_BYTES
+
+    def start_of(self, segment: str) -> int:
+        """Return the LSN at which a segment begins."""
+        return int(segment[8:16], 16) * _LOG_BYTES + int(segment[16:], 16) * self.segment_bytes
+
+    def number(self, segment: str) -> int:
+        """Return how many segments come before this one."""
+        return self.start_of(segment) // self.segment_bytes
+
+    def name(self, timeline: int, number: int) -> str:
+        """Return the name of a timeline's segment."""
+        log, place = divmod(number, _LOG_BYTES // self.segment_bytes)
+        return f"{timeline:08X}{log:08X}{place:08X}"
 
 
 @dataclass(frozen=True)
@@ -65,6 +86,8 @@ class Archive:
     timelines: Mapping[int, Timeline]
     segments: Mapping[str, datetime]
     damaged: Collection[str] = ()
+    numbering: Numbering = Numbering()
+    verification: Verification = Verification(None, frozenset())  # noqa: RUF009
 
     @property
     def newest_segment_at(self) -> datetime | None:
@@ -91,7 +114,7 @@ class Archive:
             if backup.ended <= moment and is_on_the_way:
                 gap = self.gap(backup, timeline)
                 # A server cannot start without the WAL that was written during its backup.
-                if gap is None or start_of(gap.first) >= backup.stop_lsn:
+                if gap is None or self.numbering.start_of(gap.first) >= backup.stop_lsn:
                     return backup, timeline, gap if gap and gap.until <= moment else None
         raise OperatorError(
             f"no usable backup of PostgreSQL's timeline {timeline} is older than {shown(moment)}: "
@@ -114,15 +137,18 @@ class Archive:
         newer than `written`, the segment that the primary has last handed to the archive.
         """
         # The segment that contains a fork is read from the new timeline, which has a copy of it.
-        ends = {number: at // _SEGMENT_BYTES for number, at in self._forks(timeline).items()}
+        numbering, forks = self.numbering, self._forks(timeline)
+        ends = {number: at // numbering.segment_bytes for number, at in forks.items()}
 
         def name_of(number: int) -> str:
-            return _name(min((t for t in ends if number < ends[t]), default=timeline), number)
+            owner = min((t for t in ends if number < ends[t]), default=timeline)
+            return numbering.name(owner, number)
 
         names = [*self.segments, *self.damaged, *filter(None, [written])]
-        on_the_way = [_number(name) + 1 for name in names if name == name_of(_number(name))]
+        numbers = {name: numbering.number(name) for name in names}
+        on_the_way = [number + 1 for name, number in numbers.items() if name == name_of(number)]
         end = max([0, *on_the_way, *ends.values()])
-        return list(map(name_of, range(_number(backup.first_segment), end)))
+        return list(map(name_of, range(numbering.number(backup.first_segment), end)))
 
     def unreachable(self, now: datetime) -> dict[datetime, datetime]:
         """Map the start of each period that a gap has made unrestorable to its end."""
@@ -165,10 +191,13 @@ def read(repository: Repository) -> Archive:
         number: _timeline(number, at, text) for number, (at, text) in repository.histories().items()
     }
     listed = repository.backups()
-    noted, stored = damage.known(repository, listed), repository.segments()
+    verification, stored = damage.last(repository, listed), repository.segments()
+    noted = verification.damaged | damage.lost(repository, listed)
     sound = {each.name: each.at for each in stored if each.size and each.name not in noted}
     backups = [each for each in listed if each.label not in noted]
-    return Archive(backups, timelines, sound, {each.name for each in stored} - sound.keys())
+    names = {each.name for each in stored}
+    numbering = numbering_of(listed, names)
+    return Archive(backups, timelines, sound, names - sound.keys(), numbering, verification)
 
 
 def _timeline(number: int, began: datetime, text: str) -> Timeline:
@@ -179,17 +208,21 @@ def _timeline(number: int, began: datetime, text: str) -> Timeline:
     return Timeline(number, began, forks, not lines[-1][2].startswith("no recovery target"))
 
 
-def start_of(segment: str) -> int:
-    """Return the LSN at which a segment begins."""
-    return _number(segment) * _SEGMENT_BYTES
+def numbering_of(backups: Sequence[Backup], segments: Collection[str]) -> Numbering:
+    """Work out the size of the segments, which a restore must know without asking a server.
 
-
-def _number(segment: str) -> int:
-    return int(segment[8:16], 16) * _SEGMENTS_PER_LOG + int(segment[16:], 16)
-
-
-def _name(timeline: int, number: int) -> str:
-    return f"{timeline:08X}{number // _SEGMENTS_PER_LOG:08X}{number % _SEGMENTS_PER_LOG:08X}"
+    The LSN and the segment at which a backup began allow only one size, unless that segment is the
+    first of its 4 GB. The names of the other segments then decide.
+    """
+    fitting = [Numbering(size) for size in _POSSIBLE_BYTES]
+    for backup in reversed(backups):
+        first, at = backup.first_segment, backup.start_lsn
+        fitting = [n for n in fitting if n.number(first) == at // n.segment_bytes] or fitting
+    highest = max((int(name[16:], 16) for name in segments), default=0)
+    sizes = [n.segment_bytes for n in fitting]
+    sizes = [size for size in sizes if highest * size < _LOG_BYTES] or sizes
+    has_wrapped = len({name[8:16] for name in segments}) > 1
+    return Numbering(_USUAL_BYTES if _USUAL_BYTES in sizes and not has_wrapped else max(sizes))
 
 
 def shown(moment: datetime) -> str:

@@ -153,6 +153,9 @@ def backups(values: Settings) -> Verdicts:
     health = backup_health.read(pgbackrest.open_repository())
     level: Level = "problem" if health.state == "red" else "warning"
     yield from ((level, sentence) for sentence in health.problems)
+    if damaged := health.facts["damaged files"]:
+        text = f"the last verification found damage in backups or WAL files ({damaged:,})"
+        yield "warning", f"{text}: check their disk, and see `saferoute backup list`"
     if beside.has_old_data():
         text = "the data from before a restore are still kept, and erasures do not reach them"
         advice = "settle any refused rows, and then run `saferoute restore --discard-old`"

@@ -94,7 +94,7 @@ def test_a_gap_before_a_promotion_is_named_everywhere(archived: Archived, run) -
 
     health, verify = run("backup", "health"), run("backup", "verify")
     assert (health.returncode, segment in health.stdout) == (1, True)
-    assert (verify.returncode, segment in verify.stderr) == (2, True)
+    assert (verify.returncode, segment in verify.stderr) == (1, True)
     assert ", except after " in run("backup", "list").stdout
     refused = run("restore", "--beside", "--to", archived.moment())
     assert (refused.returncode, "gets no further than" in refused.stderr) == (2, True)
@@ -125,7 +125,7 @@ def test_a_damaged_wal_file_is_a_gap(archived: Archived, run) -> None:
     assert (tables, f"ended before the WAL file {segment}" in said) == (["before_the_damage"], True)
 
     verify, health = run("backup", "verify"), run("backup", "health")
-    assert (verify.returncode, segment in verify.stderr) == (2, True)
+    assert (verify.returncode, segment in verify.stderr) == (1, True)
     assert (health.returncode, segment in health.stdout) == (1, True)
     refused = run("restore", "--beside", "--to", archived.moment())
     assert (refused.returncode, "gets no further than" in refused.stderr) == (2, True)
@@ -137,7 +137,7 @@ def test_an_empty_last_wal_file_is_a_gap_until_it_is_put_back(archived: Archived
     segment = write(archived, "emptied")
     whole = damage(archived, f"archive/**/{segment}*", 0)
     assert ", except " in run("backup", "list").stdout
-    assert [run("backup", word).returncode for word in ("health", "verify")] == [1, 2]
+    assert [run("backup", word).returncode for word in ("health", "verify")] == [1, 1]
     next(archived.repository.folder.glob(f"archive/**/{segment}*")).write_bytes(whole)
     assert [run("backup", word).returncode for word in ("verify", "health")] == [0, 0]
 
@@ -146,7 +146,7 @@ def test_a_damaged_backup_is_replaced_by_a_full_one(archived: Archived, run) -> 
     full = [each for each in archived.repository.backups() if each.kind == "full"][-1]
     damage(archived, f"backup/saferoute/{full.label}/**/*")
     verify = run("backup", "verify")
-    assert (verify.returncode, full.label in verify.stdout.partition("Damaged")[2]) == (2, True)
+    assert (verify.returncode, full.label in verify.stdout.partition("Damaged")[2]) == (1, True)
     assert run("backup", "health").returncode == 1
     assert ", full: " in run("backup", "--due").stdout
     assert [run("backup", word).returncode for word in ("health", "verify")] == [0, 0]
