@@ -46,7 +46,7 @@ is_offered() {
 # wanted TARGET MAJOR: print the packages that a target needs.
 wanted() {
     if [ "$1" = test-servers ]; then
-        wanted test "$2"
+        wanted clock "$2"
         echo webkit2gtk-driver xvfb # for the browser tests in Safari's engine
         echo kannel kannel-extras # an SMS gateway, and its fake SMS centre
         return

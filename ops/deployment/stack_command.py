@@ -26,6 +26,8 @@ from ops.deployment.local import (
     first_city,
     interruptions,
     recovery,
+    redis_nodes,
+    rehearsal,
     route_engine,
     service,
     startup,
@@ -145,6 +147,14 @@ def up(
         Path | None,
         _backups("Replace a lost server: take its saferoute.env, and restore its data.", "FILE"),
     ] = None,
+    rehearse: Annotated[
+        bool,
+        typer.Option(
+            "--rehearse",
+            help="Only try --from-backup, in a temporary folder. No message or heartbeat is sent.",
+            rich_help_panel="Backups",
+        ),
+    ] = False,
     restart: Restart = None,
     settings_only: Annotated[bool, typer.Option(hidden=True)] = False,
 ) -> None:
@@ -159,6 +169,11 @@ def up(
     chosen = choices.Choices(
         site, full_size, analysts, backup_to, s3_endpoint, s3_region, backup_ssh_key, from_backup
     )
+    if rehearse:
+        if not IS_CLONE:
+            _add_debian_packages("server")
+        rehearsal.rehearse(chosen)
+        return
     _select_platform(changes=True, makes_server=chosen.makes_server)
     if not (service.is_meant() and os.geteuid()):
         if not IS_CLONE:  # In a Git clone, the Makefile installs them.
@@ -182,6 +197,7 @@ def up(
             f"{profile.servers}."
         )
     if from_backup and (not profile.primary.server.exists or unfinished.note(profile).exists()):
+        _progress.print("This is no rehearsal: the contacts of open alerts will be told.")
         archiving.configure(profile.servers, profile.primary.server, profile.destination)
         recovery.restore(profile, find_way(pgbackrest.open_repository(), None))
     stack_summary.show(profile, _start(profile, wish, restart))
@@ -208,7 +224,10 @@ def status() -> None:
     Exits with 1 if something is down or stalled.
     """
     _select_platform(changes=False)
-    if down := stack_status.show(find_profile()):
+    down = stack_status.show(find_profile())
+    for sentence in redis_nodes.notices(find_profile()):
+        typer.echo(sentence)
+    if down:
         advice = "Run `saferoute stack up` to start stopped programs."
         if unfinished.note(find_profile()).exists():
             advice = "A restore is unfinished. If it was interrupted, run it again."

@@ -57,6 +57,18 @@ class Choices:
         old = environment.read(self.from_backup) if self.from_backup else {}
         return self.site.url is not None or public.read(old) is not None
 
+    @property
+    def backup_settings(self) -> dict[str, str]:
+        """The settings that these options, and the environment, give for the backups' place."""
+        prefix = destination.OPTION_PREFIX
+        given = {
+            destination.SETTING: self.backup_to,
+            f"{prefix}S3_ENDPOINT": self.s3_endpoint,
+            f"{prefix}S3_REGION": self.s3_region,
+        }
+        options = {key: value for key, value in os.environ.items() if key.startswith(prefix)}
+        return (options if self.backup_to else {}) | {k: v for k, v in given.items() if v}
+
 
 def apply(choices: Choices) -> Profile:
     """Save the options in the settings file, check that they work, and return the `Profile`.
@@ -127,7 +139,7 @@ def _settings(choices: Choices, known: dict[str, str]) -> dict[str, str]:
                 "--from-backup needs a new server, but this one already has data. To restore this "
                 "server, use `saferoute restore`."
             )
-    wanted = choices.site.applied(known) | _backup_settings(choices)
+    wanted = choices.site.applied(known) | choices.backup_settings
     if public.read(wanted) is not None:
         # Copy the SAFEROUTE_ environment variables into the settings file, because the systemd
         # service will not inherit them from this shell.
@@ -155,14 +167,3 @@ def _small(values: Settings) -> dict[str, str]:
     count = os.environ.get(_HOSTS, primary).count(",") + 1
     names = ",".join(("primary", "replica")[:count])
     return {_HOSTS: primary, NAMES: names, _ANALYSTS: primary, _REDIS: redis}
-
-
-def _backup_settings(choices: Choices) -> dict[str, str]:
-    prefix = destination.OPTION_PREFIX
-    given = {
-        destination.SETTING: choices.backup_to,
-        f"{prefix}S3_ENDPOINT": choices.s3_endpoint,
-        f"{prefix}S3_REGION": choices.s3_region,
-    }
-    options = {key: value for key, value in os.environ.items() if key.startswith(prefix)}
-    return (options if choices.backup_to else {}) | {k: v for k, v in given.items() if v}
