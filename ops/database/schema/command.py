@@ -8,7 +8,7 @@ import typer
 from rich.console import Console
 
 from common.settings import settings
-from ops.database.schema import draft, drift, migrations, sources, upgrade
+from ops.database.schema import draft, drift, migrations, preview, sources, upgrade
 from ops.database.schema.upgrade import PHASES
 from ops.shared import public_address
 from ops.shared.console import AsJson, DryRun, show
@@ -34,6 +34,13 @@ def migrate(
         ),
     ] = None,
     dry_run: DryRun = False,
+    statements: Annotated[
+        bool,
+        typer.Option(
+            "--statements",
+            help="With --dry-run: print the SQL in its real order, and what runs behind the gate.",
+        ),
+    ] = False,
     as_json: AsJson = False,
     lock_timeout: Annotated[
         float, typer.Option(min=0.001, help="Seconds one attempt waits for a lock.")
@@ -47,6 +54,11 @@ def migrate(
         return
     if phase is not None and phase not in PHASES:
         raise OperatorError(f"{phase} is not a phase: set --phase to {' or '.join(PHASES)}")
+    if statements:
+        if not dry_run:
+            raise OperatorError("--statements only prints: add --dry-run")
+        _print_statements(phase, as_json)
+        return
     if dry_run:
         wanted = _wanted(phase)
         if wanted or as_json:
@@ -120,14 +132,45 @@ def apply(
     """Apply the pending changes, and print each step's duration to standard error."""
     found = migrations.known()
     with _progress.status("Schema") as shown:
-        for done in upgrade.bring_up_to_date(conninfo, found, phase, patience, shown.update):
+        for done in upgrade.bring_up_to_date(conninfo, found, phase, patience, shown.update, _warn):
             _progress.print(f"[green]✓[/] {done.name} [dim]{done.seconds:.1f} s[/]")
             for warning in done.warnings:
-                _progress.print(warning, style="yellow", markup=False, emoji=False, soft_wrap=True)
+                _warn(warning)
             yield done
     with psycopg.connect(conninfo) as connection:
         if written := public_address.write(connection):
             _progress.print(f"[green]✓[/] Links in messages begin with {written}")
+
+
+def _warn(sentence: str) -> None:
+    _progress.print(sentence, style="yellow", markup=False, emoji=False, soft_wrap=True)
+
+
+def _print_statements(phase: str | None, as_json: bool) -> None:
+    state = _state()
+    if state.is_empty:
+        raise OperatorError("the database is empty, so all of sql/ would be installed")
+    with psycopg.connect(settings().admin_conninfo, autocommit=True) as connection:
+        planned = preview.statements(connection, state, phase)
+    rows = [
+        {
+            "transaction": each.transaction,
+            "behind_gate": each.is_behind_gate,
+            "file": each.piece.file,
+            "line": each.piece.line,
+            "statement": each.piece.text.strip(),
+        }
+        for each in planned
+    ]
+    if as_json:
+        show(rows, as_json)
+        return
+    for row in rows:
+        gate = "BEHIND THE GATE" if row["behind_gate"] else "no gate"
+        place = f"{row['file']} line {row['line']}"
+        typer.echo(f"-- transaction {row['transaction']}, {gate}: {place}\n{row['statement']}\n")
+    if not rows:
+        typer.echo(_NOTHING)
 
 
 def _warn_of_damage() -> bool:

@@ -80,17 +80,23 @@ def drop(connection: psycopg.Connection, obsolete: Sequence[str]) -> None:
     sources.note(connection, found)
     names = [source.name for source in found]
     connection.execute("delete from core.installed_files where path <> all(%s)", [names])
-    drops = []
+    statements = drops(obsolete)
+    if any(map(locks.is_blocking, statements)):
+        locks.take(connection, statements)
+    connection.execute("".join(statements).encode())
+
+
+def drops(obsolete: Sequence[str]) -> list[str]:
+    """Return the statements that drop the obsolete objects."""
+    found = []
     for kind in _DROPPED:
         names = [name for each, name in map(_kind_and_name, obsolete) if each == kind]
         # Drop all views in a single statement, because they may depend on each other, and do the
         # same for functions. DROP POLICY and DROP TRIGGER accept only one name at a time.
         several = kind not in ("policy", "trigger")
         for some in filter(None, [names] if several else [[name] for name in names]):
-            drops.append(f"drop {kind} if exists {', '.join(some)};")
-    if any(map(locks.is_blocking, drops)):
-        locks.take(connection, drops)
-    connection.execute("".join(drops).encode())
+            found.append(f"drop {kind} if exists {', '.join(some)};")
+    return found
 
 
 def _recorded_objects(connection: psycopg.Connection) -> set[str]:

@@ -8,6 +8,7 @@ while they wait for the next. Taking all locks at once leaves them almost no tim
 
 import re
 from collections.abc import Iterable
+from contextlib import suppress
 
 import psycopg
 
@@ -37,6 +38,36 @@ group by c.oid, c.relkind, c.relowner
 order by array_position(array['tasks.gate', 'core.endpoints'], c.oid::regclass::text),
     c.relkind = 'v' desc, random()
 """
+# Only the server's own processes have no user.
+_VACUUMED = """
+select format(
+    'set local role %s; lock table only %s in share update exclusive mode; reset role',
+    c.relowner::regrole, c.oid::regclass
+)
+from pg_locks as l
+inner join pg_stat_activity as a using (pid)
+inner join pg_class as c on c.oid = l.relation
+where a.usesysid is null and a.datname = current_database() and l.mode = 'ShareUpdateExclusiveLock'
+    and c.relkind = 'r' and c.relowner::regrole::text like 'saferoute%'
+"""
+_OUTWAIT_VACUUM = """
+select set_config('lock_timeout', (setting::integer + 1000)::text, true)
+from pg_settings where name = 'deadlock_timeout'
+"""
+
+
+def hold_off_autovacuum(connection: psycopg.Connection) -> None:
+    """Make autovacuum leave the tables that it is working on, until the transaction ends.
+
+    It gives way only to a request that has waited for `deadlock_timeout`. Calls would queue behind
+    a strong one, so this asks for the weak lock that core.hold_off_vacuum uses. The caller must set
+    its own `lock_timeout` afterwards.
+    """
+    for (lock,) in connection.execute(_VACUUMED).fetchall():
+        connection.execute(_OUTWAIT_VACUUM)
+        # A vacuum against wraparound never gives way, but its table may not be needed.
+        with suppress(psycopg.errors.LockNotAvailable), connection.transaction():
+            connection.execute(lock.encode())
 
 
 def is_blocking(statement: str) -> bool:

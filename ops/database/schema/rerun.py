@@ -81,7 +81,7 @@ _CALLS_OUR_FUNCTION = re.compile(r"\bcore\.\w+\(")
 _USED_BY_CALLS = re.compile(r"policy |trigger |view (?!analytics\.|ops\.)")
 """Matches the objects that may only be dropped or replaced behind the gate."""
 _PARTS = ("pg_rewrite", "pg_type")
-_CANNOT_REPLACE = (
+CANNOT_REPLACE = (
     psycopg.errors.InvalidFunctionDefinition,
     psycopg.errors.InvalidTableDefinition,
 )
@@ -171,7 +171,7 @@ class Rerun:
         dropped: set[str] = set()
         try:
             self._execute(piece)
-        except _CANNOT_REPLACE:
+        except CANNOT_REPLACE:
             for each in all_made(piece.text):
                 dropped |= self._drop(*each, has_gate)
             self._execute(piece)
@@ -202,7 +202,7 @@ class Rerun:
         Raise OperatorError if an existing table lacks a column that the piece defines.
         """
         if kind == "table" and piece.role != "none" and self._oid(name):
-            _refuse_missing_columns(self._connection, name, piece.text)
+            self._refuse_missing_columns(name, piece.text)
             return True
         if kind != "index" or not (on := _ON_TABLE.search(piece.text)):
             return False
@@ -259,8 +259,20 @@ class Rerun:
                 )
         if not has_gate and any(map(_USED_BY_CALLS.match, dropped)):
             raise _NeedsGateError
-        self._connection.execute(f"drop {kind} {name} cascade".encode())
+        self._remove(kind, name)
         return dropped
+
+    def _remove(self, kind: str, name: str) -> None:
+        self._connection.execute(f"drop {kind} {name} cascade".encode())
+
+    def _refuse_missing_columns(self, table: str, text: str) -> None:
+        there = {name for (name,) in self._connection.execute(_COLUMNS, [table]).fetchall()}
+        missing = [name for name in parts(text) if is_column(name) and name not in there]
+        if missing:
+            raise OperatorError(
+                f"{table} has no column {missing[0]}, and no migration adds it: "
+                "`make migration NAME=add_a_thing` writes one"
+            )
 
     def _pieces_naming(self, dropped: set[str]) -> Iterator[Piece]:
         """Yield the pieces that restore these objects, with their comments and grants."""
@@ -289,13 +301,3 @@ class Rerun:
 
 def _pattern(names: set[str]) -> re.Pattern[str]:
     return re.compile(rf"\b(?:{'|'.join(map(re.escape, sorted(names)))})\b")
-
-
-def _refuse_missing_columns(connection: psycopg.Connection, table: str, text: str) -> None:
-    there = {name for (name,) in connection.execute(_COLUMNS, [table]).fetchall()}
-    missing = [name for name in parts(text) if is_column(name) and name not in there]
-    if missing:
-        raise OperatorError(
-            f"{table} has no column {missing[0]}, and no migration adds it: "
-            "`make migration NAME=add_a_thing` writes one"
-        )

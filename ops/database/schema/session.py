@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from itertools import count
 from typing import TypeVar
 
 import psycopg
@@ -85,9 +86,13 @@ class Session:
     def commit(self, act: Callable[[], _T], attempts: int | None = None) -> _T:
         """Call `act` in a transaction, and again after lock timeouts."""
 
+        earlier_attempts = count()
+
         def attempt() -> _T:
             with self.connection.transaction():
                 sources.prepare(self.connection)
+                if next(earlier_attempts):
+                    locks.hold_off_autovacuum(self.connection)
                 timeout_ms = round(self.patience.lock_timeout * 1000)
                 self.connection.execute(f"set local lock_timeout = {timeout_ms}")
                 return act()

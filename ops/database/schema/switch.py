@@ -10,6 +10,7 @@
 If the run is killed, the database has either the old functions or the new ones, and the next run
 goes on. A `pre` statement that fits neither step 1 nor step 3, such as a renaming, must precede the
 files. Then the transaction takes the gate at its start, and contains every `pre` migration whole.
+It does the same if step 1 would overtake a statement of an earlier migration about the same object.
 """
 
 import hashlib
@@ -21,28 +22,14 @@ from functools import cached_property, partial
 
 import psycopg
 
-from ops.database.schema import pieces, sources
+from ops.database.schema import ordering, pieces, sources
 from ops.database.schema.migrations import Migration
+from ops.database.schema.ordering import holds_calls_throughout
 from ops.database.schema.pieces import Piece
 from ops.database.schema.rerun import Rerun
 from ops.database.schema.session import Session
 from ops.database.schema.sources import Source
 
-_ONLY_ADDS = re.compile(
-    r"alter table (?!.*\b(?:rename|set not null|alter (?:column )?\w+ (?:set data )?type"
-    r"|drop (?!not null|constraint (?:if exists )?\w+_check\b)))",
-    re.DOTALL,
-)
-_CAN_FOLLOW_FILES = re.compile(
-    r"drop (?:view|index) |(?:do\b.*)?alter type "
-    r"|alter table (?!.*\b(?:rename|add (?!constraint)))",
-    re.DOTALL,
-)
-_ONLY_WARNS = re.compile(
-    r"do\b(?=.*\braise warning)(?!.*\b(?:insert|update|delete|perform|execute|exception)\b)",
-    re.DOTALL,
-)
-"""Matches a block that only advises the operator. Calls need not wait for it."""
 _GATE_ATTEMPTS = 5
 """After these, the whole transaction starts again, because a call may be waiting for it."""
 _CALL_PASSES_GATE = """
@@ -51,12 +38,10 @@ where oid = to_regprocedure('core.call(text, boolean, text, text, text, text, te
 """
 
 
-def holds_calls_throughout(migration: Migration) -> bool:
-    """Return whether the migration makes a switch take the gate at its start."""
-    return migration.phase == "pre" and not all(
-        _ONLY_ADDS.match(each.text) or _CAN_FOLLOW_FILES.match(each.text)
-        for each in migration.statements
-    )
+def concurrently(index: str, piece: Piece) -> list[str]:
+    """Return the statements that build the index of a piece while calls go on."""
+    build = piece.text.replace("index", "index concurrently", 1)
+    return [f"drop index concurrently if exists {index};", build]
 
 
 @dataclass
@@ -77,31 +62,38 @@ class Switch:
         session, connection = self.session, self.session.connection
         old = {oid for (oid,) in connection.execute("select oid from pg_class")}
         self._teach_calls_the_gate()
-        is_gate_first = self._is_gate_first()
+        is_gate_first = self.is_gate_first()
         if not is_gate_first:
             self._change_tables()
         indexes = session.commit(partial(self._switch, old, is_gate_first))
         session.announce()
         for index, piece in indexes.items():
             with session.step(self.name, f"index {index}"):
-                session.run_alone(piece, f"drop index concurrently if exists {index}")
-                session.run_alone(piece, piece.text.replace("index", "index concurrently", 1))
+                for text in concurrently(index, piece):
+                    session.run_alone(piece, text)
         with connection.transaction():
             sources.note(connection, self._files_of(indexes.values()))
         for migration in self._of_phase("data"):
             for piece in pieces.of_migration(migration):
-                if _ONLY_WARNS.match(piece.text):
+                if ordering.only_warns(piece.text):
                     with session.step(migration.name, "advice"):
                         session.run_alone(piece)
 
     @cached_property
-    def _files(self) -> list[Piece]:
+    def files(self) -> list[Piece]:
+        """The pieces of the changed files."""
         changed = {source.name for source in self.changed}
         ranked = ((each, rank) for rank, each in enumerate(self.every) if each.name in changed)
         return [piece for each in ranked for piece in pieces.of_source(*each)]
 
     @cached_property
-    def _pre(self) -> list[Piece]:
+    def data(self) -> list[Piece]:
+        """The statements of the `data` migrations."""
+        return [piece for each in self._of_phase("data") for piece in pieces.of_migration(each)]
+
+    @cached_property
+    def pre(self) -> list[Piece]:
+        """The statements of the `pre` migrations."""
         return [piece for each in self._of_phase("pre") for piece in pieces.of_migration(each)]
 
     def _of_phase(self, phase: str) -> list[Migration]:
@@ -111,9 +103,17 @@ class Switch:
         names = {piece.file for piece in found}
         return [source for source in self.every if f"sql/{source.name}" in names]
 
-    def _is_gate_first(self) -> bool:
+    def new_tables(self) -> list[Piece]:
+        """Return the pieces that create a table which does not exist yet."""
+        tables = (each for each in self.files if each.makes[0] == "table" and each.role != "none")
+        return [each for each in tables if not self._exists(each.makes[1])]
+
+    def is_gate_first(self) -> bool:
+        """Return whether everything runs behind the gate, in the order in which it is written."""
+        if ordering.overtaking(self.migrations, "pre"):
+            return True
         # The files would create a missing type in its new form, which could then not be altered.
-        types = [name for each in self._pre for name in re.findall(r"alter type (\S+)", each.text)]
+        types = [name for each in self.pre for name in re.findall(r"alter type (\S+)", each.text)]
         query = "select from unnest(%s::text[]) as name where to_regtype(name) is null"
         lacks_type = bool(self.session.connection.execute(query, [types]).rowcount)
         return lacks_type or any(map(holds_calls_throughout, self.migrations))
@@ -122,7 +122,7 @@ class Switch:
         """Install core.call beforehand if it comes from a release whose calls do not wait."""
         connection = self.session.connection
         if connection.execute(_CALL_PASSES_GATE).fetchone() == (False,):
-            for piece in self._files:
+            for piece in self.files:
                 if piece.makes == ("function", "core.call"):
                     with suppress(psycopg.errors.InvalidFunctionDefinition):
                         self.session.commit(partial(piece.execute, connection))
@@ -131,16 +131,14 @@ class Switch:
         """Commit each addition to a table, and each new table, by itself."""
         for migration in self._of_phase("pre"):
             for piece in pieces.of_migration(migration):
-                if _ONLY_ADDS.match(piece.text):
+                if ordering.only_adds(piece.text):
                     with self.session.step(migration.name, f"line {piece.line}"):
                         self.session.commit(partial(self._alter_once, piece))
         # A new table's foreign key keeps writers from the table that it refers to.
-        for piece in self._files:
-            kind, table = piece.makes
-            if kind == "table" and piece.role != "none" and not self._exists(table):
-                # If the table needs something else from the files, it is created with them.
-                with self.session.step(self.name, table), suppress(psycopg.ProgrammingError):
-                    self.session.commit(partial(self._create, piece))
+        for piece in self.new_tables():
+            # If the table needs something else from the files, it is created with them.
+            with self.session.step(self.name, piece.makes[1]), suppress(psycopg.ProgrammingError):
+                self.session.commit(partial(self._create, piece))
 
     def _alter_once(self, piece: Piece) -> None:
         """Run a statement unless an interrupted run has committed it.
@@ -170,16 +168,16 @@ class Switch:
         """Do the work of the one transaction. Return the indexes that remain to be built."""
         session, connection = self.session, self.session.connection
         if is_gate_first:
-            session.take_gate([*self._pre, *self._files])
+            session.take_gate([*self.pre, *self.files])
         for migration in self._of_phase("pre"):
             with session.step(migration.name):
                 session.apply(migration, None if is_gate_first else [])
         with session.step(self.name):
             rerun = Rerun(connection, self.every, old, self.deferred)
-            for piece in self._pre:
-                if not is_gate_first and not _ONLY_ADDS.match(piece.text):
+            for piece in self.pre:
+                if not is_gate_first and not ordering.only_adds(piece.text):
                     rerun.postpone(piece)
-            rerun.run(self._files, has_gate=is_gate_first)
+            rerun.run(self.files, has_gate=is_gate_first)
             sources.note(connection, self.changed)
             connection.execute("delete from core.installed_files where path ^@ 'migrations/'")
         if self.changed or rerun.postponed or self._of_phase("data"):
@@ -196,7 +194,7 @@ class Switch:
             for migration in self._of_phase("data"):
                 found = pieces.of_migration(migration)
                 with session.step(migration.name):
-                    session.apply(migration, [p for p in found if not _ONLY_WARNS.match(p.text)])
+                    session.apply(migration, [p for p in found if not ordering.only_warns(p.text)])
             # A file counts as changed until its indexes are built, so that the next run resumes.
             if rerun.indexes:
                 unfinished = [each.file.removeprefix("sql/") for each in rerun.indexes.values()]

@@ -14,10 +14,10 @@ from itertools import groupby
 
 import psycopg
 from psycopg.rows import class_row
-from tenacity import Retrying, retry_if_result, wait_fixed
 
 from common.settings import sessions
-from ops.database.schema import drift, installed, migrations, queues, sources
+from ops.database.schema import drift, installed, migrations, ordering, queues, sources
+from ops.database.schema.blockers import MIGRATION_LOCK, Blockers
 from ops.database.schema.migrations import Applied, Migration
 from ops.database.schema.session import LOCK_ERRORS, Done, OnProgress, Patience, Session
 from ops.database.schema.sources import Source
@@ -29,7 +29,6 @@ PHASES = ("pre", "post")
 """The phases of a rolling deployment: `pre` runs before the new code starts serving, and `post`
 runs after the old code has stopped.
 """
-_KEY = "saferoute migrate"
 
 
 @dataclass(frozen=True)
@@ -72,13 +71,14 @@ def bring_up_to_date(
     phase: str | None = None,
     patience: Patience = PATIENT,
     on_progress: OnProgress = lambda _: None,
+    on_wait: OnProgress = lambda _: None,
 ) -> Iterator[Done]:
     """Bring the database up to date, or apply only one `phase`. Yield each step as it finishes.
 
     `conninfo` connects as the admin, and `found` lists all migrations. `on_progress` receives
-    progress messages.
+    progress messages, and `on_wait` a sentence about each session that is in the way for long.
     """
-    with _locked_session(conninfo, on_progress) as connection:
+    with _locked_session(conninfo, on_progress, on_wait) as (connection, blockers):
         state = state_of(connection, found)
         if state.is_empty:
             begun = time.monotonic()
@@ -101,8 +101,8 @@ def bring_up_to_date(
         # A changed file would create a dropped table again, empty, and so hide the loss.
         if pending and (missing := drift.missing_tables(connection)):
             raise OperatorError(f"nothing was applied, because {drift.summary(missing)}")
-        for steps in _group_by_transaction(pending):
-            yield from _run(Session(connection, patience, on_progress), steps, state)
+        for steps in group_by_transaction(pending):
+            yield from _run(Session(connection, patience, on_progress), steps, state, blockers)
         drift.ensure_record(connection, (source.text for source in sources.files()))
         if _has_role(connection, "saferoute_tasks"):
             on_progress("the queues")
@@ -139,6 +139,8 @@ def due(state: State, phase: str | None) -> list[Step]:
     steps: dict[str, list[Step]] = {each: [] for each in migrations.PHASES}
     for migration in sorted(state.pending, key=lambda each: each.is_deferred):
         joins = migration.phase != "post" and migration.in_transaction and not migration.is_deferred
+        if joins:
+            ordering.refuse_reordered(migration)
         steps[migration.phase].append(Step(migration.name, [migration.name], migration, joins))
     if state.outdated:
         names = [f"sql/{source.name}".removeprefix("sql/../") for source in state.outdated]
@@ -162,8 +164,10 @@ def _files_label(names: Sequence[str]) -> str:
 
 
 @contextmanager
-def _locked_session(conninfo: str, on_progress: OnProgress) -> Iterator[psycopg.Connection]:
-    """Yield a session that holds the migration lock."""
+def _locked_session(
+    conninfo: str, on_progress: OnProgress, on_wait: OnProgress
+) -> Iterator[tuple[psycopg.Connection, Blockers]]:
+    """Yield a session that holds the migration lock, and the sessions that it waits for."""
     with psycopg.connect(
         conninfo,
         autocommit=True,
@@ -171,30 +175,34 @@ def _locked_session(conninfo: str, on_progress: OnProgress) -> Iterator[psycopg.
         application_name="saferoute migrate",
         options=sessions.options(),
     ) as connection:
-        # Poll for the lock instead of blocking on it, to avoid a deadlock. The lock's holder may
-        # run CREATE INDEX CONCURRENTLY, which waits for all running statements to finish. That
-        # would include our statement, which in turn would be waiting for the lock.
-        Retrying(
-            retry=retry_if_result(lambda locked: not locked),
-            wait=wait_fixed(0.2),
-            before_sleep=lambda _: on_progress("another saferoute migrate to end"),
-        )(_try_lock, connection)
-        yield connection
+        [(pid,)] = connection.execute("select pg_backend_pid()")
+        blockers = Blockers(pid, on_wait)
+        with blockers.watched(conninfo):
+            # Poll for the lock instead of blocking on it, to avoid a deadlock. The lock's holder
+            # may run CREATE INDEX CONCURRENTLY, which waits for all running statements to finish.
+            # That would include our statement, which in turn would be waiting for the lock.
+            while not _try_lock(connection):
+                blockers.is_queued = True
+                on_progress("another saferoute migrate to end")
+                time.sleep(0.2)
+            blockers.is_queued = False
+            yield connection, blockers
 
 
 def _try_lock(connection: psycopg.Connection) -> bool:
-    query = "select pg_try_advisory_lock(hashtextextended(%s, 0))"
-    return connection.execute(query, [_KEY]).fetchone() == (True,)
+    query = f"select pg_try_advisory_lock({MIGRATION_LOCK})"
+    return connection.execute(query.encode()).fetchone() == (True,)
 
 
-def _group_by_transaction(steps: Iterable[Step]) -> Iterator[list[Step]]:
+def group_by_transaction(steps: Iterable[Step]) -> Iterator[list[Step]]:
+    """Yield the steps that form one `Switch` together, and each other step alone."""
     for joins, found in groupby(steps, key=lambda step: step.joins):
         some = list(found)
         yield from [some] if joins else [[step] for step in some]
 
 
-def _run(session: Session, steps: Sequence[Step], state: State) -> list[Done]:
-    """Run one group of `_group_by_transaction`, and record its changes to the schema."""
+def _run(session: Session, steps: Sequence[Step], state: State, blockers: Blockers) -> list[Done]:
+    """Run one group of `group_by_transaction`, and record its changes to the schema."""
     connection = session.connection
     try:
         session.commit(partial(drift.begin_recording, connection))
@@ -208,18 +216,25 @@ def _run(session: Session, steps: Sequence[Step], state: State) -> list[Done]:
         session.commit(partial(drift.finish_recording, connection, replaced))
     except psycopg.Error as error:
         where = next(iter(getattr(error, "__notes__", [])), session.current or steps[0].name)
-        raise OperatorError(_failure_message(where, session.patience, error)) from error
+        raise OperatorError(
+            _failure_message(where, session.patience, error, blockers.last)
+        ) from error
     return [session.done(step.name) for step in steps]
+
+
+def switch_of(session: Session, steps: Sequence[Step], state: State) -> Switch:
+    """Return the `Switch` of steps that join."""
+    files = next((step.name for step in steps if not step.migration), None)
+    deferred = {name for migration in state.pending for name in migration.indexes}
+    joined = [step.migration for step in steps if step.migration]
+    changed = state.outdated if files else []
+    return Switch(session, joined, files or steps[0].name, changed, state.files, deferred)
 
 
 def _apply(session: Session, steps: Sequence[Step], state: State) -> None:
     first = steps[0]
     if first.joins:
-        files = next((step.name for step in steps if not step.migration), None)
-        deferred = {name for migration in state.pending for name in migration.indexes}
-        joined = [step.migration for step in steps if step.migration]
-        changed = state.outdated if files else []
-        Switch(session, joined, files or first.name, changed, state.files, deferred).run()
+        switch_of(session, steps, state).run()
         return
     with session.step(first.name):
         if first.migration is None:
@@ -231,13 +246,11 @@ def _apply(session: Session, steps: Sequence[Step], state: State) -> None:
     session.announce()
 
 
-def _failure_message(where: str, patience: Patience, error: psycopg.Error) -> str:
+def _failure_message(where: str, patience: Patience, error: psycopg.Error, blocker: str) -> str:
     what = error.diag.message_primary or str(error).strip().partition("\n")[0]
     if isinstance(error, LOCK_ERRORS):
-        what += (
-            f" ({patience.attempts} attempts of {patience.lock_timeout:g} s). Find the blocking "
-            "session in pg_stat_activity"
-        )
+        what += f" ({patience.attempts} attempts of {patience.lock_timeout:g} s). "
+        what += f"It waited for {blocker}" if blocker else "Find the blocker in pg_stat_activity"
     return (
         f"{where}: {what}. What has been committed remains applied. Fix the cause, then run "
         "`saferoute migrate` to repeat it"
