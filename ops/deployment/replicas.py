@@ -102,7 +102,8 @@ def remove(
         return
     profile = local_replicas.running()
     if local_replicas.is_leftover(profile, name):
-        local_replicas.clear(profile, name)
+        with profile.lock():
+            local_replicas.finish_removal(profile, name)
         typer.echo(f"{name} was already removed. Its remaining files are now deleted too.")
         return
     if local_replicas.is_orphaned_slot(profile, name):

@@ -14,7 +14,7 @@ import pytest
 
 from ops.servers.postgres import Server
 from ops.servers.supervision import Supervisor
-from tests.support.command import saferoute
+from tests.support.command import saferoute, start_saferoute
 from tests.support.stack import Stack
 from tests.support.waiting import ask_until
 
@@ -163,6 +163,21 @@ def test_removing_a_replica_deletes_its_data_and_slot(stack: Stack) -> None:
     with psycopg.connect(anywhere(stack)) as connection:
         slots = connection.execute("select slot_name from pg_replication_slots").fetchall()
     assert sorted(slots) == [("analysts",), ("primary",)]
+
+
+def test_an_interrupted_removal_is_completed(stack: Stack) -> None:
+    assert replicas(stack, "add").returncode == 0
+    (name,) = set(status(stack)) - {"primary", "replica", "analysts"}
+    address = status(stack)[name]["address"]
+    removal = start_saferoute("replicas", "remove", name, "--yes", **stack.environment)
+    until(lambda: address not in stack.setting("SAFEROUTE_DATABASE_HOSTS"))
+    removal.kill()
+    removal.wait()
+    assert Supervisor(stack.folder).process(name).runs
+    again = replicas(stack, "remove", name, "--yes")
+    assert again.returncode == 0, again.stderr
+    assert name not in {*status(stack), *stack.processes()}
+    assert address not in seen_by_the_api(stack)
 
 
 def test_an_interrupted_switchover_is_completed(stack: Stack) -> None:

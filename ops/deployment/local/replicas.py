@@ -126,10 +126,14 @@ def refuse_to_remove(profile: Profile, node: Node) -> None:
 def remove(profile: Profile, node: Node) -> None:
     """Take a replica off the API's server list, stop it, and delete its slot and data."""
     servers = {each.name: each.server.port for each in profile.nodes if each != node}
-    rest = change_nodes(servers)
-    startup.start_ours(rest)
-    rest.supervisor.update(supervisors_configuration(rest))
-    clear(rest, node.name)
+    finish_removal(change_nodes(servers), node.name)
+
+
+def finish_removal(profile: Profile, name: str) -> None:
+    """Stop and delete a replica that the settings no longer list. It is safe to repeat."""
+    startup.start_ours(profile)
+    profile.supervisor.update(supervisors_configuration(profile))
+    clear(profile, name)
 
 
 def is_leftover(profile: Profile, name: str) -> bool:
