@@ -26,9 +26,16 @@ begin
                 $q$coalesce(t.ended_at, 'infinity') = 'infinity' and t.alert_id <> all($3)$q$
             ),
             ('core.owed_messages', 'due_at', $q$t.kind <> 'lapse' and t.alert_id <> all($3)$q$),
+            -- The messages that an open alert has sent count too, because the next ones keep a distance from them.
             (
-                'core.alert_deliveries', 'queued_at due_at next_attempt_at claimed_until',
-                $q$t.state = 'queued' and t.next_attempt_at is not null and t.alert_id <> all($3)$q$
+                'core.alert_deliveries', 'queued_at due_at next_attempt_at claimed_until sent_at',
+                $q$t.alert_id <> all($3) and t.delivery_id in (
+                    select d.delivery_id from core.alert_deliveries as d
+                    where d.state = 'queued' and d.next_attempt_at is not null
+                    union all
+                    select d.delivery_id from core.alerts as a inner join core.alert_deliveries as d using (alert_id)
+                    where coalesce(a.ended_at, 'infinity') = 'infinity'
+                )$q$
             ),
             ('core.delivery_providers', 'receipt_due_at', 't.receipt_due_at is not null'),
             (

@@ -9,11 +9,20 @@ declare
     v_now timestamptz;
     v_new record;
 begin
-    select c.* into strict v_old from core.clock as c for update;
+    select c.* into v_old from core.clock as c for update;
     v_now := clock_timestamp();
     v_new := core.clock_after(v_old, v_now);
     if v_new.step < '0' then
-        perform ops.move_timers(v_new.step, v_old.leapt_to);
+        begin
+            perform ops.move_timers(v_new.step, v_old.leapt_to);
+        exception
+            -- A DBA's constraint or trigger must not stop the sweep until the clock has caught up.
+            when data_exception or integrity_constraint_violation or plpgsql_error
+                or syntax_error_or_access_rule_violation
+            then
+                raise warning 'The clock was set back, but running timers could not be moved, so they fire late. %: %',
+                    sqlstate, sqlerrm;
+        end;
     end if;
     -- Another date needs its partitions, and retention that was held back must not wait for another night.
     if v_new.step < '-1 day' or v_new.leapt_by is distinct from v_old.leapt_by then

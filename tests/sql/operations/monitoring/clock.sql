@@ -1,5 +1,5 @@
 -- Steps of the primary's clock. A test cannot set that clock, so it moves the stored times the other way.
-select plan(22);
+select plan(24);
 create temporary sequence walks;
 select tests.sign_up_zoe();
 select tests.name_contacts();
@@ -94,3 +94,23 @@ select ok(pg_temp.is_in(expected_at, '20 minutes'), 'undoing a leap moves no ear
 
 update core.self_test set started_at = now() + interval '3 hours';
 select alike(core.self_test_problem(now()), 'The last test is dated 3 hours ahead%', 'a test from the future is red');
+
+-- A contact was helping before a step back, and she presses again afterwards.
+update core.owed_messages set due_at = now()
+where kind = 'tier';
+select tests.escalate();
+delete from core.owed_messages
+where kind = 'tier';
+update core.alerts set state = 'acknowledged', raised_at = now() - interval '2 hours';
+update core.alert_deliveries set kind = 'updated', state = 'sent', due_at = now() + interval '1 hour';
+select pg_temp.step('-1 hour');
+select tasks.nudge(10);
+select tests.zoe();
+select api.raise_sos(tests.id(2), message => 'He is back');
+reset role;
+select ok(due_at < now() + interval '2 minutes', 'messages from before a step do not hold back a further SOS')
+from core.alerts;
+
+alter table core.watches add constraint refuses_every_change check (false) not valid;
+select pg_temp.step('-1 hour');
+select lives_ok('select tasks.nudge(10)', 'timers that cannot be moved do not stop the sweep');
