@@ -244,11 +244,11 @@ def test_query_strings_cause_no_server_error(
     ("body", "status", "code"),
     [
         (b'{"journey_id": "' + JOURNEY.encode(), 400, "PGRST102"),
-        (b"\xef\xbb\xbf{}", 400, "PGRST102"),
-        (b'{"journey_id": "\xff"}', 400, "PGRST102"),
-        (b'{"journey_id": "\\ud800"}', 400, "PGRST102"),
-        (b'{"journey_id": "\\u0000"}', 400, "22P05"),
-        (b'{"journey_id": NaN}', 400, "PGRST102"),
+        (b"\xef\xbb\xbf{}", 404, "PGRST202"),
+        (b'{"journey_id": "\xff"}', 400, "22P02"),
+        (b'{"journey_id": "\\ud800"}', 400, "22P02"),
+        (b'{"journey_id": "\\u0000"}', 400, "22P02"),
+        (b'{"journey_id": NaN}', 400, "22P02"),
         (b'{"journey_id": "x"}', 400, "22P02"),
         (b'{"journey_id": 1}', 400, "22P02"),
         (b'{"journey_id": {}}', 400, "22P02"),
@@ -275,10 +275,10 @@ def test_bad_bodies_are_refused(
 @pytest.mark.parametrize(
     ("arguments", "code"),
     [
-        ('{"lon": 1e400, "lat": 0}', "PGRST102"),
+        ('{"lon": 1e400, "lat": 0}', "SR010"),
         ('{"lon": "NaN", "lat": 0}', "SR010"),
         ('{"lon": -77.04, "lat": 38.91, "radius_m": "Infinity"}', "SR018"),
-        ('{"lon": ' + "9" * 400 + ', "lat": 0}', "PGRST102"),
+        ('{"lon": ' + "9" * 400 + ', "lat": 0}', "SR010"),
         ('{"lon": "1e400", "lat": 0}', "22003"),
     ],
 )
@@ -297,9 +297,9 @@ def test_the_last_of_duplicate_keys_wins(client: httpx.Client) -> None:
 @pytest.mark.parametrize(
     ("query", "status", "code"),
     [
-        ("before=%00", 400, "22P05"),
-        ("before=%ff", 400, "PGRST102"),
-        ("before=%ed%a0%80", 400, "PGRST102"),
+        ("before=%00", 400, "22007"),
+        ("before=%ff", 400, "22007"),
+        ("before=%ed%a0%80", 400, "22007"),
         ("limit=1e400", 400, "22P02"),
         ("limit=" + "9" * 30, 400, "22003"),
         ("&".join(f"k{n}=1" for n in range(1000)), 404, "PGRST202"),
@@ -330,7 +330,8 @@ def test_deeply_nested_json_inside_a_string_argument_is_left_to_the_sql_function
         (rb'"message": "help \ud83d"', "help \ufffd"),
         (rb'"message": "\ude00help \ud83d\ude00"', "\ufffdhelp \U0001f600"),
         (rb'"message": "he\u0000lp \\u0000"', "he\ufffdlp \\u0000"),
-        (b'"message": "help \xff"', "help \ufffd"),
+        (b'"message": "help \xf0\x9f"', "help \ufffd"),
+        (b'"message": "ay\xfadame"', "ayúdame"),
         (b'"message": "help", "lon": NaN, "lat": 1e400', "help"),
     ],
 )

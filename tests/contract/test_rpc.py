@@ -174,10 +174,9 @@ def test_json_with_the_default_content_type_of_curl_or_fetch_gets_a_hint(
 @pytest.mark.parametrize(
     "body",
     [
-        b'{"words": NaN}',
-        b'{"words": "x", "times": Infinity}',
+        b'{"words": nan}',
         b'{"words": ',
-        b'{"words": "\xff"}',
+        b'\xff{"words": "x"',
         b'"words"',
         b"null",
         b"[" * 60,
@@ -192,9 +191,8 @@ def test_an_unreadable_body_is_refused(client: httpx.Client, body: bytes) -> Non
     ("arguments", "code"),
     [
         ({"words": "x", "times": "many"}, "22P02"),
-        ({"words": "x", "times": 1e400}, "PGRST102"),
+        ({"words": "x", "times": 1e400}, "22P02"),
         ({"words": "x", "times": 10**30}, "22003"),
-        ({"words": "\0"}, "22P05"),
     ],
 )
 def test_values_that_do_not_fit_their_type_are_refused(
@@ -212,8 +210,10 @@ def test_an_array_of_seven_dimensions_is_refused(client: httpx.Client) -> None:
 
 def test_get_with_unreadable_json_is_refused(client: httpx.Client) -> None:
     assert_error(client.get("/rpc/echo_types", params={"document": "{"}), 400, "PGRST102")
-    assert_error(client.get("/rpc/echo?words=%00"), 400, "22P05")
-    assert_error(client.get("/rpc/echo?words=%ff"), 400, "PGRST102")
+
+
+def test_damaged_text_in_a_query_is_repaired(client: httpx.Client) -> None:
+    assert client.get("/rpc/echo?words=caf%e9%00").json() == "café\ufffd"
 
 
 def test_other_content_types_are_refused(client: httpx.Client) -> None:
