@@ -164,7 +164,7 @@ insert into core.user_data (relation, user_column, erase_order, description, sec
 select
     u.attrelid,
     u.attname,
-    1000 + (hashtext(u.attrelid::regclass::text) & 268435455) as erase_order,
+    1000 + (hashtext(core.qualified_name(u.attrelid)) & 268435455) as erase_order,
     r.description || '.' as description,
     array(
         select s.attname from pg_catalog.pg_attribute as s
