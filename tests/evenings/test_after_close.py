@@ -234,3 +234,57 @@ def test_our_answer_says_that_an_alarm_would_show_her_words(family):
     family.oversleep(10.5)
     assert "If an alarm follows" in family.text(family.ana, "Staying at Tom's, don't tell mum")
     assert "If an alarm follows" not in family.text(family.ana, "OK")
+
+
+@pytest.mark.parametrize("words", ["{}", "HOME {}", "all good {}"])
+def test_the_texted_duress_code_is_answered_like_the_cancel_code(server, words):
+    answers = []
+    for code in CANCEL_CODE, DURESS_CODE:
+        family = Family(server, code=True)
+        family.sos()
+        close(family)
+        answers.append(family.text(family.ana, words.format(code)))
+    assert answers[0] == answers[1]
+
+
+def test_the_duress_code_at_the_end_of_a_walk_gives_her_contacts_that_walk(server):
+    family = Family(server, code=True)
+    family.oversleep()
+    close(family)
+    family.wait(12)
+    ana = family.ana
+    ana.rpc("record_points", journey_id=ana.walks[0], points=[ana.fix(ana.place + 400j)])
+    ana.rpc("end_journey", journey_id=ana.walks[0], arrived=True, code=DURESS_CODE)
+    warning = next(m for m in family.wait(1) if (m.to, m.channel) == ("Bea", "sms"))
+    page = server.call("api.alert_by_link", token=warning.token)
+    assert page["duress"]
+    assert page["lon"] is not None
+    assert page["walk"]
+
+
+def test_a_cry_on_the_next_morning_opens_one_alert(family):
+    family.sos()
+    family.wait(60 * 13)
+    close(family)
+    family.text(family.ana, "help")
+    assert len([each for each in family.ana.rpc("my_alerts") if not each["ended_at"]]) == 1
+
+
+def test_other_numbers_do_not_use_up_the_comparisons_with_her_duress_code(server):
+    family = Family(server, code=True)
+    family.oversleep(5)
+    for n in range(3):
+        family.text(family.ana, f"the taxi is {4710 + n}-{2210 + n}")
+    family.text(family.ana, f"HOME {DURESS_CODE}")
+    assert "forced" in read_by("Bea", family.wait(1))
+
+
+@pytest.mark.parametrize("code", [None, CANCEL_CODE])
+def test_only_her_code_takes_a_contacts_right_to_reopen(server, code):
+    family = Family(server, code=True)
+    family.sos()
+    alert = close(family)["alert_id"]
+    [bea] = (each for each in family.ana.rpc("my_contacts") if each["name"] == "Bea")
+    family.ana.rpc("remove_contact", contact_id=bea["contact_id"], code=code)
+    family.text(family.bea, "NOT SAFE")
+    assert bool(family.ana.rpc("alert_status", alert_id=alert)["ended_at"]) == bool(code)

@@ -14,7 +14,7 @@ from tests.life_cycle.calls import NEW_CODES, Call, calls_of, deal
 from tests.life_cycle.phone import MANNERS
 from tests.life_cycle.town import Town
 from tests.life_cycle.walker import WRONG_CODE, Opening
-from tests.life_cycle.worlds import GIVEN_CODE, Step, Worlds
+from tests.life_cycle.worlds import GIVEN_CODE, SECRET_CODE, Step, Worlds
 from tests.support.plain_redis import connect
 
 OPENINGS = (openings.sos, openings.alarm, openings.acknowledged, openings.countdown)
@@ -88,6 +88,23 @@ def test_an_evening_looks_the_same_after_either_code(town: Town, open_worlds, nu
 
     for step in shuffled_evening(town, number):
         worlds.play(step)
+    worlds.look()
+
+
+def texting(words: str) -> Step:
+    def arguments(walker, _dice):
+        sender = {"From": walker.phone, "To": "+15005550006"}
+        return {**sender, "Body": words, "MessageSid": walker.new_id()}
+
+    return Step(Call("phone", "POST /callbacks/twilio/sms", arguments), seconds=61)
+
+
+@pytest.mark.parametrize("opening", [openings.alarm, openings.alarm_closed_by_a_contact])
+@pytest.mark.parametrize("words", ["{}", "all good, my code is {}"])
+def test_a_texted_code_looks_the_same(open_worlds, opening: Opening, words: str):
+    worlds = open_worlds(opening)
+    for text in words.format(GIVEN_CODE), "who is this", words.format(SECRET_CODE):
+        worlds.play(texting(text))
     worlds.look()
 
 

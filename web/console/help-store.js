@@ -6,9 +6,6 @@ import { now } from "./clock.js";
 import { recall, remember } from "./preferences.js";
 import { read, write } from "./store.js";
 
-/** A contact's all-clear is provisional for this long, unless words have extended it. */
-const PROVISIONAL_MS = 3600000;
-
 /** @param {any} alert */
 export const isUnconfirmed = (alert) => ["sending", "unsent"].includes(alert?.state);
 /** @param {any} alert */
@@ -18,13 +15,7 @@ export const isOpen = (alert) => isUnconfirmed(alert) || ["countdown", "active",
  * Return whether the page still follows an alert. A silent one outlasts a contact's all-clear, because the walker may still be hiding.
  * @param {any} alert
  */
-export const isFollowed = (alert) =>
-  isOpen(alert) ||
-  Boolean(
-    alert?.silent &&
-      alert.closed_by &&
-      (now() - Date.parse(alert.ended_at) < PROVISIONAL_MS || now() < Date.parse(alert.provisional_until)),
-  );
+export const isFollowed = (alert) => isOpen(alert) || Boolean(alert?.silent && now() < Date.parse(alert.provisional_until));
 
 /** @param {object | null} alert null removes the stored alert. */
 export function storeAlert(alert) {

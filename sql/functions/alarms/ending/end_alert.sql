@@ -16,7 +16,7 @@ begin
     end if;
     v_alert := core.lock_alert(v_told.alert_id);
     v_event := case
-        when v_alert.ended_at is null or core.is_closure_provisional(v_alert) and not v_alert.is_duress
+        when v_alert.ended_at is null or core.alert_stage(v_alert) = 'closed' and not v_alert.is_duress
             then core.uncovered_event(v_alert, p_alert_id, p_state, p_news, p_said_at)
     end;
     if v_event is not null then

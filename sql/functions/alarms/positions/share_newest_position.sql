@@ -6,7 +6,7 @@ begin
     if (
         select count(*) < 2 from (
             select from core.alerts as a
-            where a.user_id = p_user_id and (a.ended_at is null or core.is_closure_provisional(a))
+            where a.user_id = p_user_id and core.is_unsettled(a.ended_at, a.provisional_until)
             limit 2
         ) as o
     ) then
@@ -16,7 +16,7 @@ begin
     perform from (
         with newest as (
             select a as alert from core.alerts as a
-            where a.user_id = p_user_id and (a.ended_at is null or core.is_closure_provisional(a)) and not a.is_drill
+            where a.user_id = p_user_id and core.is_unsettled(a.ended_at, a.provisional_until) and not a.is_drill
             order by a.raised_at desc
             limit 4
         ),

@@ -9,7 +9,8 @@ begin
     with held as (
         update core.alerts as a set
             holds_contacts = true, shown_holds_contacts = exists (select from core.shown_open_alerts as o where o.alert_id = a.alert_id)
-        where a.user_id = p_user_id and a.ended_at is null and not a.is_drill and not a.holds_contacts
+        where a.user_id = p_user_id and core.is_unsettled(a.ended_at, a.provisional_until)
+            and not a.is_drill and not a.holds_contacts
             and (p_always or exists (select from core.alert_settings as s where s.user_id = p_user_id and s.code_salt is not null))
         returning a.alert_id
     )
@@ -19,5 +20,5 @@ end
 $$;
 
 comment on function core.hold_contacts(uuid, boolean) is
-'Stops an attacker who holds the phone from removing the contacts of an open alert. Call it before each change to a walker''s contacts, and core.release_contact after the change. It locks the walker. If they have ever set a cancel code, or if p_always is true, the recipients of each open alert stop following the contacts.';
+'Stops an attacker who holds the phone from removing the contacts of an unsettled alert. Call it before each change to a walker''s contacts, and core.release_contact after the change. It locks the walker. If they have ever set a cancel code, or if p_always is true, the recipients of each such alert stop following the contacts.';
 grant execute on function core.hold_contacts(uuid, boolean) to saferoute_api;

@@ -7,9 +7,11 @@ declare
 begin
     perform core.copy_contacts(array_agg(a.alert_id), v_contact.user_id, v_contact.contact_id)
     from core.alerts as a
-    where a.user_id = v_contact.user_id and not a.holds_contacts and (a.ended_at is null or exists (
-        select from core.alert_recipients as r where r.alert_id = a.alert_id and r.contact_id = v_contact.contact_id
-    ));
+    where a.user_id = v_contact.user_id and not a.holds_contacts and (
+        core.is_unsettled(a.ended_at, a.provisional_until) or exists (
+            select from core.alert_recipients as r where r.alert_id = a.alert_id and r.contact_id = v_contact.contact_id
+        )
+    );
     return null;
 end
 $$;

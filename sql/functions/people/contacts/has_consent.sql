@@ -9,7 +9,8 @@ declare
     v_uses_recipients boolean;
     v_has_consent boolean;
 begin
-    select a.user_id, a.ended_at is null or a.holds_contacts and p_is_sending into v_user_id, v_uses_recipients
+    select a.user_id, core.is_unsettled(a.ended_at, a.provisional_until) or a.holds_contacts and p_is_sending
+    into v_user_id, v_uses_recipients
     from core.alerts as a
     where a.alert_id = p_alert_id;
     perform set_config('request.reads_contacts', 'on', true);
@@ -34,5 +35,5 @@ begin
 end
 $$;
 comment on function core.has_consent(uuid, uuid, uuid, text, boolean) is
-'Returns whether the person with this account or address is currently an accepted contact of the alert''s walker. This function alone decides which contacts may see or change an alert. A null p_contact_id matches any contact. A contact who was removed but is still in the alert''s snapshot of contacts (core.alert_recipients) counts as accepted until the alert ends. If p_is_sending is true, such a contact counts as accepted even after that, so that they can answer the all-clear.';
+'Returns whether the person with this account or address is currently an accepted contact of the alert''s walker. This function alone decides which contacts may see or change an alert. A null p_contact_id matches any contact. A contact who was removed but is still in the alert''s snapshot of contacts (core.alert_recipients) counts as accepted until the alert is settled. If p_is_sending is true, such a contact counts as accepted even after that, so that they can answer the all-clear.';
 grant execute on function core.has_consent(uuid, uuid, uuid, text, boolean) to saferoute_api, saferoute_tasks, saferoute_live;

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 select exists (
     select from core.alerts as a
-    where a.journey_id = p_journey_id and not a.is_drill and (a.ended_at is null or core.is_closure_provisional(a))
+    where a.journey_id = p_journey_id and not a.is_drill and core.is_unsettled(a.ended_at, a.provisional_until)
 )
 $$;
 

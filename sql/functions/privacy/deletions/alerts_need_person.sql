@@ -5,8 +5,7 @@ as $$
 select exists (
     select from core.alerts as a
     where a.user_id = p_user_id and not a.is_drill and (
-        a.ended_at is null
-        or core.is_closure_provisional(a)
+        core.is_unsettled(a.ended_at, a.provisional_until)
         or (a.ended_at > now() - interval '1 hour' and (
             exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
             or exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.state = 'queued')

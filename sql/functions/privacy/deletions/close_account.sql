@@ -43,13 +43,13 @@ begin
             v_erasure_id, v_entry.relation, core.erase_rows(v_entry.relation, v_entry.user_column, p_user_id, 1000000)
         );
     end loop;
-    -- Delete the contact links that were created during an open alert. Otherwise an attacker with the phone could
+    -- Delete the contact links that were created during an unsettled alert. Otherwise an attacker with the phone could
     -- invite themselves as a contact, delete the account, and infer from the still working link that an alert is open.
     -- Older links remain, so that those contacts can still withdraw their consent.
     delete from core.contact_links as l
     using core.alerts as a
-    where l.user_id = p_user_id and a.user_id = p_user_id and a.ended_at is null and not a.is_drill
-        and l.made_at > a.raised_at;
+    where l.user_id = p_user_id and a.user_id = p_user_id and core.is_unsettled(a.ended_at, a.provisional_until)
+        and not a.is_drill and l.made_at > a.raised_at;
     update core.contacts as c set contact_user_id = null where c.contact_user_id = p_user_id;
     update core.alert_recipients as h set contact_user_id = null where h.contact_user_id = p_user_id;
 end

@@ -43,7 +43,7 @@ to saferoute_tasks;
 -- core.has_consent reads these columns for the live gateway.
 grant select (alert_id, contact_id, address, state, contact_user_id) on core.alert_recipients to saferoute_live;
 grant select (contact_id, address) on core.contacts to saferoute_live;
-grant select (ended_at, holds_contacts) on core.alerts to saferoute_live;
+grant select (ended_at, provisional_until, holds_contacts) on core.alerts to saferoute_live;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets, shown_as) values
 (

@@ -13,7 +13,7 @@ select
     a.deleted_at,
     exists(
         select from core.alerts as o
-        where o.user_id = a.person_id and o.ended_at is null and not o.is_drill
+        where o.user_id = a.person_id and core.is_unsettled(o.ended_at, o.provisional_until) and not o.is_drill
     ) as waits_for_alert
 from core.deleted_accounts as a
 where a.erased_at is null
@@ -23,7 +23,7 @@ select
     r.removed_at as deleted_at,
     exists(
         select from core.alerts as o
-        where o.journey_id = r.journey_id and o.ended_at is null and not o.is_drill
+        where o.journey_id = r.journey_id and core.is_unsettled(o.ended_at, o.provisional_until) and not o.is_drill
     ) as waits_for_alert
 from core.removed_journeys as r
 where r.erased_at is null;
