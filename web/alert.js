@@ -34,14 +34,15 @@ function isDuress(alert) {
   return (alert.duress && !alert.ended_at) || alert.other_alarm === "duress";
 }
 
-// Returns whether one of these messages came after a contact closed the alert. We do not know whether it is good news.
+// Returns whether one of these messages came after a contact closed the alert.
 function cameAfterEnd(alert, messages) {
   var newest = (messages || []).slice(-1)[0];
   return alert.ended_by === "contact" && Boolean(newest) && moment(newest.at) > moment(alert.ended_at);
 }
 
+// Returns whether somebody has since written more than thanks. Only a person can tell whether that is good news.
 function hasWrittenSince(alert) {
-  return cameAfterEnd(alert, alert.messages) || cameAfterEnd(alert, alert.contact_messages);
+  return alert.has_new_words;
 }
 
 // Returns whether the alert has ended although we do not know that the walker is safe.
@@ -222,9 +223,9 @@ function showButtons(alert) {
   offer(isOver ? reopening : closing.concat(helping, resuming, ["refresh"]));
 }
 
-// Highlights the step that follows "I'll help": a call to the walker, or to the emergency number if she is under duress or hiding.
+// Highlights the step that follows "I'll help": the call that the server advises, if it advises one.
 function showNextCall(alert) {
-  var next = isDuress(alert) || alert.silent ? "call-emergency" : "call";
+  var next = { call: "call", do_not_call: "call-emergency" }[alert.advice];
   var isDue = !isOver && alert.acknowledged_by_you;
   ["call", "call-emergency"].forEach(function (id) {
     element(id).className = isDue && id === next ? "action first" : "action";
@@ -241,6 +242,20 @@ function outcome(alert) {
   return (state + " " + endedByText(alert)).trim();
 }
 
+// Returns the server's advice in words. That of a call waits for "I'll help", if the page has a button for it.
+function advice(alert) {
+  if (isOutlived(alert)) {
+    return (alert.advice === "do_not_call" ? words.hiding + " " : "") + words.open_other_alarm;
+  }
+  if (isOver && !isUnconfirmed(alert)) {
+    return "";
+  }
+  var call = isOver && !hasWrittenSince(alert) ? words.unconfirmed : "";
+  var isDue = isOver || alert.acknowledged_by_you || !alert.from_phone;
+  var texts = { do_not_call: words.hiding, read_first: call || words.next_after_message, call: call || (isDue && words.next) };
+  return texts[alert.advice] || "";
+}
+
 function show(alert) {
   var name = { name: alert.from_name };
   var isInDoubt = isUnconfirmed(alert) && !alert.drill;
@@ -252,12 +267,8 @@ function show(alert) {
   put("outcome", outcome(alert));
   // Hide the outcome visually if it repeats the banner. It stays in the page, because it is the element that screen readers announce.
   element("outcome").className = isOver && !isStale() ? "unseen" : "";
-  // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
-  var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone || alert.silent);
-  var doubt = isOutlived(alert) ? words.open_other_alarm : alert.silent && hasWrittenSince(alert) ? words.hiding : words.unconfirmed;
-  var advice = alert.silent ? words.hiding : (alert.messages || []).length ? words.next_after_message : words.next;
-  put("next", fill(isInDoubt ? doubt : hasAdvice ? advice : "", name));
-  link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
+  put("next", fill(advice(alert), name));
+  link("call", alert.from_phone && alert.advice !== "do_not_call" ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
   showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));
   showNextCall(alert);

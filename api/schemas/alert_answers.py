@@ -108,6 +108,8 @@ COMPONENTS: dict[str, Schema] = {
         contact_messages=list_of(record(at=TIME, text=TEXT, name=nullable(TEXT), is_yours=FLAG)),
         can_reopen=FLAG,
         silent=FLAG,
+        advice=nullable(one_of("call", "read_first", "do_not_call")),
+        has_new_words=FLAG,
         battery_pct=nullable({"type": "number"}),
         **nullables(_WALK, "walk", "first_walk"),
         concern_at=nullable(TIME),

@@ -122,8 +122,7 @@ class Evening:
         place = given.get("lon") and complex(
             (given["lon"] - LON) * _EAST, (given["lat"] - LAT) * _METRES
         )
-        shown = texts.shown(given, claim["language"], is_spoken=claim["channel"] == "voice")
-        text = texts.rendered(claim["text"]["body"], shown)
+        _, text, _ = texts.message(claim["text"], given, claim["channel"], claim["language"])
         self.record.messages.append(
             Message(
                 self.now, to, given.get("from_name", to), claim["template"], claim["channel"],

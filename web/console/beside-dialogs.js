@@ -27,8 +27,6 @@ function tapThroughBackdrop({ target, clientX: x, clientY: y }) {
   }
   if (isHit(byId("leave"))) {
     byId("leave").click();
-  } else if (isHit(byId("silent-sos"))) {
-    pressSos("silent-sos", target);
   } else if (isHit(byId("sos")) && target.id !== "help") {
     // Beside the dialog of the SOS itself, a double tap would send it twice.
     pressSos("sos", target);

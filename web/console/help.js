@@ -20,6 +20,7 @@ import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, pointOf, USABLE_MS, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
 import { person } from "./session.js";
+import { beginSilentButton } from "./silent-button.js";
 import { ring } from "./sound.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
 import { reason, t } from "./words.js";
@@ -328,7 +329,7 @@ export const forgetAlert = () => show(null);
 
 export async function beginHelp() {
   byId("sos").onclick = () => callForHelp();
-  byId("silent-sos").onclick = () => callForHelp("silent");
+  beginSilentButton(() => callForHelp("silent"));
   byId("alert-open").onclick = openDialog;
   byId("help-cancel").onclick = () => end("cancel_sos");
   byId("help-safe").onclick = byId("alert-safe").onclick = () => end("resolve_alert");

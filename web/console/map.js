@@ -53,8 +53,8 @@ async function typingPauses() {
 }
 
 // Resolves to null if this browser cannot draw one.
-/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, onclick?: Function, ondrag?: Function}} options */
-export async function openMap(container, { label, city, bounds, centre, hour = null, onclick, ondrag }) {
+/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, hasRisks?: boolean, onclick?: Function, ondrag?: Function}} options */
+export async function openMap(container, { label, city, bounds, centre, hour = null, hasRisks = true, onclick, ondrag }) {
   await typingPauses();
   if (!document.createElement("canvas").getContext("webgl2")) {
     return null;
@@ -62,8 +62,8 @@ export async function openMap(container, { label, city, bounds, centre, hour = n
   const [gl, ...sources] = await Promise.all([
     import(`${LIBRARY}/maplibre-gl.mjs`),
     tilesOf("streets", null, city),
-    tilesOf("risk", hour, city),
-    tilesOf("incidents", null, city),
+    hasRisks ? tilesOf("risk", hour, city) : undefined,
+    hasRisks ? tilesOf("incidents", null, city) : undefined,
     tilesOf("base", null, city),
     ownStyle().catch(() => null),
     loadStyles(),
@@ -126,7 +126,7 @@ class WalkMap {
   }
 
   async #renew() {
-    for (const layer of Object.keys(this.#sources)) {
+    for (const layer of Object.keys(this.#sources).filter((name) => this.#sources[name] !== undefined)) {
       const source = await tilesOf(layer, layer === "risk" ? this.#hour : null, this.#city).catch(() => null);
       if (source && source.tiles[0] !== this.#sources[layer]?.tiles[0]) {
         this.#sources[layer] = source;

@@ -6,6 +6,8 @@
 import { openMap } from "./map.js";
 
 const streets = /** @type {HTMLElement} */ (document.getElementById("streets"));
+/** The map of an alert stays around the walker, gives her the pin, and shows no risks. */
+const isAlert = "isAlert" in streets.dataset;
 let opening = null;
 let drawnPlan = "null";
 
@@ -17,7 +19,8 @@ const lineFeature = (coordinates) => ({ type: "Feature", properties: { part: "ot
 async function open({ lon, lat }) {
   streets.hidden = false; // Unhide the container first, because the map measures it on opening.
   const label = document.getElementById("where")?.textContent;
-  return openMap(streets, { label, bounds: [lon - 0.003, lat - 0.002, lon + 0.003, lat + 0.002] }).catch(() => null);
+  const [x, y] = isAlert ? [0.0015, 0.0006] : [0.003, 0.002];
+  return openMap(streets, { label, bounds: [lon - x, lat - y, lon + x, lat + y], hasRisks: !isAlert }).catch(() => null);
 }
 
 async function show() {
@@ -36,12 +39,12 @@ async function show() {
   if (isNewPlan) {
     drawnPlan = JSON.stringify(planned);
     map.setWalks(planned?.route ? [lineFeature(planned.route)] : []);
-    map.mark("to", planned?.to);
+    map.mark(isAlert ? "from" : "to", planned?.to);
   }
   map.setWay(at?.path.map(([lon, lat]) => [lon, lat]) ?? []);
-  map.mark("here", at);
+  map.mark(isAlert ? "to" : "here", at);
   const here = at ? [[at.lon, at.lat]] : [];
-  if (planned && isNewPlan) {
+  if (planned && isNewPlan && !(isAlert && at)) {
     map.show([...here, ...(planned.route ?? []), [planned.to.lon, planned.to.lat]], { isInstant: true });
   } else if (at && !map.isInView(at)) {
     map.show(here);

@@ -75,6 +75,15 @@ def dated_note(note: str, parameters: Mapping[str, Any], language: str) -> str:
     return _phrase(words, "old", position=note, time=time)
 
 
+def quotation(
+    author: str | None, words: str, at: str | None, parameters: Mapping[str, Any], language: str
+) -> str:
+    """Say who wrote these words, and when if `at` marks them as old."""
+    texts = _WORDS.get(language, _WORDS["en"])
+    line = _phrase(texts, "wrote", author=author or _phrase(texts, "a_contact"), words=words)
+    return dated_note(line, {**parameters, "note_at": at}, language)
+
+
 def when(parameters: Mapping[str, Any], language: str, *, is_spoken: bool) -> str | None:
     """Format the time of an event for a message, or return None if it has no time.
 

@@ -5,10 +5,13 @@ indexing or conversion, and inserted values are not scanned for further placehol
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from itertools import groupby
 from typing import Any
 
-from worker.channels import phrases
+from common import gsm
+from worker.channels import phrases, quotes
+from worker.channels.sms_parts import parts_of
 
 _NAME = re.compile(r"\{([a-z_]+)\}")
 _LINE_OF_ONE = re.compile(r"^[^{}\n]*\{([a-z_]+)\}[^{}\n]*\n", re.MULTILINE)
@@ -33,12 +36,17 @@ def rendered(template: str, parameters: Mapping[str, str]) -> str:
 
 
 def shown(
-    parameters: Mapping[str, Any], language: str, *, is_spoken: bool = False
+    parameters: Mapping[str, Any],
+    language: str,
+    *,
+    is_spoken: bool = False,
+    quoted: int = quotes.LENGTH,
 ) -> dict[str, str]:
     """Convert a message's parameters from SQL to display text, or to speech text if `is_spoken`.
 
     `position` and `time` are derived with `phrases`, and `note` defaults to empty. Every
     value becomes one line without control characters, because some go into an e-mail's subject.
+    Only `quotes` has a line for each author, with about `quoted` characters of words in all.
     """
     found = {"position": phrases.where(parameters, language), "note": ""}
     time = phrases.when(parameters, language, is_spoken=is_spoken)
@@ -46,7 +54,47 @@ def shown(
         found["time"] = time
     given = {name: value for name, value in parameters.items() if value is not None}
     lines = {name: _line(str(value)) for name, value in (found | given).items()}
+    if parameters.get("quoted_texts"):
+        lines["quotes"] = "\n".join(_quotations(parameters, language, quoted))
     return lines | {"note": phrases.dated_note(lines["note"], parameters, language)}
+
+
+def message(
+    template: Mapping[str, str], parameters: Mapping[str, Any], channel: str, language: str
+) -> tuple[str, str, str | None]:
+    """Return a message's subject and text, and its text for a provider that takes no replies."""
+    if channel != "sms":
+        values = shown(parameters, language, is_spoken=channel == "voice")
+        return rendered(template["subject"], values), rendered(template["body"], values), None
+    body = template["body"]
+    text, one_way = _sms(body, parameters, language), template.get("one_way_body", body)
+    return "", text, text if one_way == body else _sms(one_way, parameters, language)
+
+
+def _sms(template: str, parameters: Mapping[str, Any], language: str) -> str:
+    """Render an SMS in few parts. If it would have too many, it quotes less."""
+    for quoted in (quotes.LENGTH, 70, 40):
+        text = rendered(template, shown(parameters, language, quoted=quoted))
+        text = gsm.simplified(text, language)
+        if parts_of(text) <= _most_parts(text, language):
+            break
+    return text
+
+
+def _most_parts(text: str, language: str) -> int:
+    if gsm.is_gsm(text):
+        return 4
+    return 6 if language == "en" else 8
+
+
+def _quotations(parameters: Mapping[str, Any], language: str, length: int) -> Iterator[str]:
+    texts = [each | {"words": _line(each["words"])} for each in parameters["quoted_texts"]]
+    share = quotes.share_of([len(each["words"]) for each in texts], length)
+    for author, run in groupby(texts, lambda each: each.get("author")):
+        own = list(run)
+        words = " / ".join(quotes.shortened(each["words"], share) for each in own)
+        name = author and quotes.shortened(_line(author), 60)
+        yield phrases.quotation(name, words, own[-1].get("at"), parameters, language)
 
 
 def _line(text: str) -> str:

@@ -14,6 +14,7 @@ from uuid import uuid4
 
 import psycopg
 
+from common import gsm
 from common.providers import replies
 from common.settings import settings
 from worker.app import app
@@ -96,7 +97,7 @@ def _confirm_reply(number: str, key: str, answer: Mapping[str, Any]) -> None:
     """
     language = answer["language"]
     template = database.call("message_template", replies.template_of(answer), "sms", language)
-    text = replies.filled(template["body"], answer)
+    text = gsm.simplified(replies.filled(template["body"], answer), language)
     message = Message(
         "sms", number, language, "", text, key, datetime.now(UTC), is_alarm=True, is_urgent=True
     )

@@ -228,11 +228,8 @@ def _message(claim: Mapping[str, Any]) -> Message:
     template = claim["text"]
     if template is None:
         raise RefusedError("the message has no template: run `saferoute migrate`")
-    parameters = texts.shown(claim["parameters"], language, is_spoken=channel == "voice")
     try:
-        subject, text = (texts.rendered(template[part], parameters) for part in ("subject", "body"))
-        one_way = template.get("one_way_body")
-        one_way_text = None if one_way is None else texts.rendered(one_way, parameters)
+        subject, text, one_way_text = texts.message(template, claim["parameters"], channel, language)
     except KeyError as error:
         raise RefusedError(
             f"the message's template has an unknown field, {error.args[0]}"

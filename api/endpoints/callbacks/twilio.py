@@ -20,6 +20,7 @@ from starlette.routing import Route
 from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.shared.errors import RequestError
+from common import gsm
 from common.providers import replies, twilio, twilio_codes
 from common.repair import form_fields
 from common.settings import Settings
@@ -194,7 +195,8 @@ class Callbacks(CallbackRoutes):
         """Return our reply to an SMS or a key press."""
         template, language = replies.template_of(answer), answer.get("language") or "en"
         found = await self._call_task_function("message_template", template, channel, language)
-        return replies.filled(found["body"], answer)
+        text = replies.filled(found["body"], answer)
+        return gsm.simplified(text, language) if channel == "sms" else text
 
     async def _signed(self, request: Request) -> Form:
         """Verify Twilio's signature and return the form's repaired fields. Raises SR099 if the

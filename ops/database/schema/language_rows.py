@@ -39,10 +39,11 @@ _ADVICE = (
     "do_not_call_walker",
     "keys_in_outage",
     "link_in_outage",
-    "note_in_outage",
+    "notice",
+    "read_quoted_words",
+    "read_words",
     "words_are_kept",
     "words_are_shown",
-    "words_at_link",
     "words_in_call",
 )
 _Template = tuple[str, str, str | None, str]
@@ -103,7 +104,13 @@ def _replies(code: str, texts: Texts) -> Iterator[str]:
 
 def _messages(code: str, texts: Texts) -> Iterator[str]:
     plain = [*_alert_templates(texts), *_other_templates(texts)]
-    templates = [_with_request(each, texts) for each in plain]
+    templates = [_with_request(each, texts, "requests") for each in plain]
+    templates += [
+        (f"{each[0]}_by_link", *_with_request(each, texts, "requests_by_link")[1:])
+        for each in plain
+        if each[0].removeprefix("drill_") in texts["requests_by_link"]["sms"]
+    ]
+    requests = [*texts["requests"]["sms"].values(), *texts["requests_by_link"]["sms"].values()]
     for key, each in texts["one_way"].items():
         if not any(each["request"] in body for _, via, _, body in templates if via == "sms"):
             raise LanguageError(
@@ -123,7 +130,7 @@ def _messages(code: str, texts: Texts) -> Iterator[str]:
     yield _insert(
         "reply_requests (request, one_way)",
         [(each["request"], each["replacement"]) for each in texts["one_way"].values()]
-        + [(f"{request} ", "") for request in texts["requests"]["sms"].values()],
+        + [(f"{request} ", "") for request in requests],
     )
     yield _insert(
         "consent_wordings (language, version, statement)",
@@ -131,10 +138,10 @@ def _messages(code: str, texts: Texts) -> Iterator[str]:
     )
 
 
-def _with_request(template: _Template, texts: Texts) -> _Template:
+def _with_request(template: _Template, texts: Texts, table: str) -> _Template:
     """Name the words or keys that answer a message, instead of those that its frame names."""
     name, channel, subject, body = template
-    if request := texts["requests"].get(channel, {}).get(name.removeprefix("drill_")):
+    if request := texts[table].get(channel, {}).get(name.removeprefix("drill_")):
         for each in texts["one_way"].values():
             body = body.replace(each["request"], each["replacement"])
         notice = texts["notice" if channel == "sms" else "long_notice"]

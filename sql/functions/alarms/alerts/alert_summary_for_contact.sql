@@ -12,6 +12,8 @@ select json_build_object(
     'state', a.state,
     'duress', a.is_duress,
     'silent', a.is_silent,
+    'advice', ops.contact_advice(a, p_contact_id),
+    'has_new_words', (a.ended_by_role = 'contact' and a.notice_at > a.ended_at) is true,
     'drill', a.is_drill,
     'raised_at', core.called_at(a),
     'received_at', a.raised_at,

@@ -8,13 +8,15 @@ declare
     v_due record;
     v_delivery core.alert_deliveries;
     v_facts jsonb;
+    v_wording jsonb;
     v_messages json[] := '{}';
 begin
     v_alert := core.lock_alert((select d.alert_id from core.alert_deliveries as d where d.delivery_id = p_delivery_id));
     for v_due in select c.* from core.claimable_deliveries(v_alert) as c loop
         v_delivery := v_due.delivery;
         continue when not p_with_others and v_delivery.delivery_id <> p_delivery_id;
-        if v_due.has_consent is not true or core.is_disconnected(v_delivery) then
+        if v_due.has_consent is not true or core.is_disconnected(v_delivery) or core.rings_hiding_walker(v_delivery)
+        then
             update core.alert_deliveries as d set state = 'cancelled', claimed_until = null
             where d.delivery_id = v_delivery.delivery_id;
             continue;
@@ -40,10 +42,14 @@ begin
         if v_facts ->> 'language' is distinct from v_delivery.language then
             v_facts := core.message_facts(v_alert, v_delivery.language);
         end if;
-        v_messages := v_messages || core.delivery_message(v_alert, v_delivery, v_facts || case
+        v_wording := case
             when v_alert.ended_at is null then core.alarm_wording(v_alert, v_delivery, v_due.told_tier)
             else core.end_wording(v_alert, v_delivery, greatest(v_due.known_news, v_due.answered_news))
-        end);
+        end;
+        v_messages := v_messages || core.delivery_message(
+            v_alert, v_delivery,
+            v_facts || v_wording || core.message_advice(v_alert, v_delivery, v_due.words_told_until, v_wording ? 'link')
+        );
     end loop;
     return v_messages;
 end

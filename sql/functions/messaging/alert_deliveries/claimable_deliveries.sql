@@ -1,7 +1,7 @@
 create or replace function core.claimable_deliveries(p_alert core.alerts)
 returns table (
     delivery core.alert_deliveries, known_news integer, told_tier smallint, answered_news integer,
-    has_consent boolean, most_attempts smallint, may_wait boolean
+    words_told_until timestamptz, has_consent boolean, most_attempts smallint, may_wait boolean
 )
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -13,7 +13,7 @@ as $$
 begin
     return query
     select
-        d as delivery, h.known_news, h.told_tier, r.answered_news,
+        d as delivery, h.known_news, h.told_tier, r.answered_news, h.words_told_until,
         r.state = 'accepted' and (r.address = d.address or r.contact_user_id = d.recipient_id) as has_consent,
         (select p.attempts from core.delivery_policies as p where p.channel = d.channel) as most_attempts,
         exists (select from core.senders as s where s.is_limited)

@@ -28,8 +28,10 @@ begin
         'waited_s', greatest(0, extract(epoch from now() - greatest(v_queued_at, p_delivery.next_attempt_at))),
         'template', v_template,
         'text', core.message_text(
-            v_template, p_delivery.channel, p_delivery.language, p_delivery.address, p_facts ->> 'emergency_number',
-            p_advice => p_facts ->> 'advice'
+            v_template || case when p_facts -> 'closes_by_link' = 'true' then '_by_link' else '' end,
+            p_delivery.channel, p_delivery.language, p_delivery.address, p_facts ->> 'emergency_number',
+            p_advice => p_facts ->> 'sentence', p_has_notice => p_facts -> 'has_notice' = 'true',
+            p_has_quotes => p_facts ? 'quotes'
         ),
         'parameters', json_build_object(
             'from_name', coalesce(p_delivery.from_name, 'Safe Route'), 'link', v_link, 'note', p_facts -> 'note',
@@ -37,6 +39,8 @@ begin
                 when p_facts ->> 'note' = p_alert.message and core.is_late((p_facts ->> 'note_at')::timestamptz, now())
                     then p_facts -> 'note_at'
             end,
+            -- The worker fills the placeholder from the texts. One of the previous release leaves its line out.
+            'quotes', '', 'quoted_texts', p_facts -> 'quotes',
             'raised_at', p_facts -> 'raised_at', 'time_zone', p_facts -> 'time_zone',
             'received_at',
             case when core.is_late((p_facts ->> 'raised_at')::timestamptz, v_received_at) then v_received_at end,
@@ -57,7 +61,7 @@ begin
             'position_at', p_facts -> 'position_at', 'place', p_facts -> 'place', 'time_zone', p_facts -> 'time_zone',
             'message', p_alert.message, 'message_at', p_facts -> 'note_at',
             'accuracy_m', p_facts -> 'accuracy_m', 'only_start', p_facts -> 'only_start',
-            'from_name', p_delivery.from_name, 'link', v_link,
+            'from_name', p_delivery.from_name, 'link', v_link, 'advice', p_facts -> 'advice',
             'ended_by', p_facts -> 'ended_by', 'ended_by_name', p_facts -> 'ended_by_name',
             'journey_id', case when p_alert.ended_at is null then p_alert.journey_id end
         )
@@ -67,5 +71,5 @@ $$;
 
 comment on function core.delivery_message(core.alerts, core.alert_deliveries, jsonb) is
 'Builds what a worker needs to send a claimed delivery, and creates its link. p_facts is core.message_facts, merged '
-'with core.alarm_wording or core.end_wording.';
+'with core.alarm_wording or core.end_wording, and with core.message_advice.';
 grant execute on function core.delivery_message(core.alerts, core.alert_deliveries, jsonb) to saferoute_tasks;

@@ -12,6 +12,7 @@ begin
         perform core.enqueue_message(
             null, 'sms', p_number, 'reply_acknowledged', p_answer ->> 'language', jsonb_build_object(
                 'from_name', p_answer -> 'from_name', 'event', '{"type": "answer"}'::jsonb,
+                'text', jsonb_build_object('subject', '', 'body', p_answer -> 'body'),
                 'expires_at', clock_timestamp() + interval '5 minutes'
             ), 'warnings'
         );

@@ -7,6 +7,7 @@ declare
     v_endpoint core.notification_endpoints;
     v_omits_request boolean;
     v_wording text;
+    v_has_notice boolean;
 begin
     select m.* into v_message from core.outbound_messages as m
     where m.message_id = p_message_id and m.status in ('queued', 'claimed') and m.not_after > clock_timestamp()
@@ -92,6 +93,11 @@ begin
     if v_wording in ('arrival_due', 'are_you_home', 'own_alarm_raised', 'outage_own_alarm_raised') then
         v_omits_request := core.has_cancel_code(v_message.user_id);
     end if;
+    -- The first warning says that we are no emergency service, and so does the news of her own call for help.
+    v_has_notice := (
+        v_message.parameters #>> '{event,event}' in ('late', 'nobody_reached')
+        or v_message.parameters #>> '{event,type}' = 'sos_received'
+    ) is true;
     return json_build_object(
         'message_id', v_message.message_id,
         'claim_id', v_message.claim_id,
@@ -99,11 +105,12 @@ begin
         'address', v_message.address,
         'language', v_message.language,
         'template', v_message.template,
-        'text', core.message_text(v_wording, v_message.channel, v_message.language, v_message.address, case
+        -- An answer that had to wait has its text already.
+        'text', coalesce(v_message.parameters -> 'text', core.message_text(v_wording, v_message.channel, v_message.language, v_message.address, case
             when v_message.parameters #>> '{event,type}' in ('watch', 'sos_received') then core.walker_emergency_number(v_message.user_id)
             else v_message.parameters #>> '{event,emergency_number}'
-        end, v_omits_request),
-        'parameters', v_message.parameters - '{event,falls_back,can_wait}'::text [],
+        end, v_omits_request, p_has_notice => v_has_notice)::jsonb),
+        'parameters', v_message.parameters - '{event,falls_back,can_wait,text}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
         'keys', json_strip_nulls(json_build_object(
             'p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth, 'takes_data', nullif(v_endpoint.takes_data, false)::text

@@ -10,6 +10,7 @@ declare
     v_result text;
     v_is_news boolean;
     v_is_shown boolean;
+    v_answer jsonb;
 begin
     -- A key without a meaning has no event, and after a null, AND would still make the call.
     if p_event is not distinct from 'not_safe'
@@ -28,10 +29,15 @@ begin
         end if;
     end if;
 
+    -- He may ring her next, whatever he has written.
+    v_answer := jsonb_strip_nulls(jsonb_build_object('advice', case
+        when p_question.state = 'waiting' or v_result is not null or v_is_shown or ops.may_reopen(v_alert, p_question.contact_id)
+            then core.advice_sentence(ops.contact_advice(v_alert, p_question.contact_id), p_means, false)
+    end));
     if v_result is not null then
-        return jsonb_build_object('result', v_result);
+        return v_answer || jsonb_build_object('result', v_result);
     elsif p_question.kind = 'all_clear' and (p_event in ('explain', 'not_safe') or v_is_shown) then
-        return jsonb_build_object('result', 'ended', 'template', case
+        return v_answer || jsonb_build_object('result', 'ended', 'template', case
             when v_is_shown then 'reply_shown_after_end'
             when p_reading.is_courtesy then 'reply_ended'
             when ops.may_reopen(v_alert, p_question.contact_id) then 'reply_may_reopen' else 'reply_ended_unheard'
@@ -76,7 +82,7 @@ begin
     elsif v_result in ('needs_link', 'not_understood') and p_text is not null then
         perform core.append_alert_event(v_alert.alert_id, v_result, p_question.delivery_id, v_content);
         return (
-            select jsonb_build_object(
+            select v_answer || jsonb_build_object(
                 'result', v_result, 'link', core.make_alert_link(d),
                 'omits_request', not core.may_close_by_reply(v_alert, p_question.contact_id, p_question.news),
                 'template', case
@@ -90,8 +96,10 @@ begin
             from core.alert_deliveries as d
             where d.delivery_id = p_question.delivery_id
         );
+    elsif v_result = 'acknowledged' and not core.may_close_by_reply(v_alert, p_question.contact_id, v_alert.news) then
+        v_answer['closes_by_link'] := 'true';
     end if;
-    return jsonb_build_object('result', v_result);
+    return case v_result when 'closed' then '{}' else v_answer end || jsonb_build_object('result', v_result);
 end
 $$;
 

@@ -14,14 +14,14 @@ begin
     where d.delivery_id = p_delivery_id and d.channel = 'voice'
         and core.has_consent(d.alert_id, d.contact_id, null, d.address);
     if found then
-        return core.reply_answer(core.answer_key(v_delivery, p_digits), array[p_delivery_id]);
+        return core.reply_answer(core.answer_key(v_delivery, p_digits), array[p_delivery_id], 'voice');
     end if;
 
     select m.* into v_call from core.outbound_messages as m where m.message_id = p_delivery_id and m.channel = 'voice';
     perform core.lock_walker(v_call.user_id) where found;
     -- The question of a warning is recorded just before its messages.
     select q.* into v_question from core.questions as q
-    where q.address = v_call.address and q.user_id = v_call.user_id and q.kind = 'ok'
+    where q.address = v_call.address and q.user_id = v_call.user_id and q.kind in ('ok', 'home')
         and q.begins_at <= v_call.created_at and q.ends_at > clock_timestamp()
     order by q.begins_at desc
     limit 1;
@@ -53,7 +53,7 @@ begin
     elsif v_answer ? 'link' then
         v_answer := v_answer - '{link,template}'::text[];
     end if;
-    return core.reply_answer(v_answer - 'omits_request' || jsonb_build_object('language', v_call.language), null);
+    return core.reply_answer(v_answer || jsonb_build_object('language', v_call.language), null, 'voice');
 end
 $$;
 

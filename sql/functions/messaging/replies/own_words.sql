@@ -12,6 +12,10 @@ declare
     v_notice_at integer;
 begin
     p_text := left(p_text, 2000);
+    -- Our text may itself quote somebody, and those quotation marks do not end it.
+    if strpos(p_text, 'Safe Route') > 0 then
+        p_text := regexp_replace(p_text, '(\n[^\n"]{1,80}: )"([^"\n]*)"', '\1''\2''', 'g');
+    end if;
     -- A phone sends a reaction as an SMS that quotes our text, or the start of it.
     for v_quote in
         select regexp_matches(p_text, '(["“„«‘][\s\u00a0\u202f]*([^"“”»]{12,})(?:["“”»’]|…$))', 'g')
@@ -42,7 +46,7 @@ begin
         p_text := left(p_text, v_start - 1) || regexp_replace(substr(p_text, v_notice_at), '^[^.\u0964\n]*.?', '…');
     end loop;
 
-    return btrim(regexp_replace(p_text, v_private_link, '…', 'g'), e' \t\r\n');
+    return btrim(core.without_our_texts(regexp_replace(p_text, v_private_link, '…', 'g')), e' \t\r\n');
 end
 $$;
 

@@ -9,9 +9,10 @@ declare
     v_watch core.watches;
     v_template text;
 begin
-    if p_result = 'sos_raised' or p_is_shown and p_event <> 'arrive' then
+    if p_result in ('sos_raised', 'sos_alone') or p_is_shown and p_event <> 'arrive' then
         v_template := case
-            when not exists (select from core.alert_contacts(p_question.user_id)) then 'reply_sos_alone'
+            when p_result = 'sos_alone' or not exists (select from core.alert_contacts(p_question.user_id))
+                then 'reply_sos_alone'
             when core.has_reached_nobody(p_question.user_id)
                 or p_is_shown and core.has_reached_nobody(p_question.user_id, '0') then 'reply_nobody_reached'
             when p_result = 'sos_raised' then 'reply_sos_raised'
@@ -23,7 +24,7 @@ begin
             )
         end;
         if v_template is not null then
-            return jsonb_build_object('template', v_template);
+            return jsonb_build_object('template', v_template, 'has_notice', true);
         end if;
     end if;
 
@@ -55,7 +56,7 @@ begin
         when p_event = 'arrive' and v_watch.journey_id = p_question.journey_id then 'reply_end_by_link'
         when p_is_shown and p_event <> 'arrive' and v_watch.state in ('alarm', 'ended') then 'reply_shown_to_walker'
         when p_result = 'alarm_raised' and v_watch.state = 'alarm' then 'reply_alarm_goes_on'
-        when p_result in ('alarm_raised', 'passed_on', 'sos_alone') then null
+        when p_result in ('alarm_raised', 'passed_on') then null
         when p_event = 'arrive' then 'reply_other_watch'
         when p_event <> 'check_in' and v_has_code then 'reply_unclear_code'
         when p_event = 'deny' and p_question.kind = 'home' then 'reply_not_home'

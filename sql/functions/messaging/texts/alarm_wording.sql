@@ -8,7 +8,6 @@ declare
     v_known constant integer := nullif(p_delivery.first_news - 1, 0);
     v_texts text[];
     v_is_reopened boolean;
-    v_advice text;
     v_template text;
     v_at timestamptz;
 begin
@@ -40,29 +39,6 @@ begin
         end into v_template
         from core.alert_events as e
         where e.alert_id = p_alert.alert_id and e.event in ('acknowledged', 'not_safe');
-    elsif p_alert.cause <> 'sos' and (starts_with(v_template, 'alert_') or v_template = 'escalated_concern') then
-        -- She is most likely asleep at home. But a call could give away a walker who is hiding.
-        select case
-            -- Her own words may be bad news, which we must not play down.
-            when p_alert.message is null and core.is_in_outage(p_alert.user_id, p_alert.raised_at)
-                and core.news_since(p_alert.alert_id, p_alert.raised_at, false) <@ '{watch}'
-                then 'call_walker_in_outage'
-            when v_template <> 'escalated_concern' then 'call_walker'
-        end into v_advice
-        where not exists (
-            select from core.alerts as a
-            where a.user_id = p_alert.user_id and a.ended_at is null and (a.is_silent or a.is_duress)
-        );
-    elsif v_template in ('alert_sos', 'called_again', 'escalated') and p_delivery.channel <> 'email' then
-        -- Only an e-mail quotes her words. Unaware of them, a contact might phone a walker who wrote "don't call".
-        v_advice := case
-            when p_alert.message is null then null
-            when p_delivery.channel = 'voice' then 'words_in_call'
-            else 'words_at_link'
-        end;
-    end if;
-    if p_alert.is_silent and not p_alert.is_drill and p_delivery.kind in ('alert', 'updated', 'contact_wrote') then
-        v_advice := 'do_not_call_walker';
     end if;
 
     -- A statement locks every table that it names. The conditions are nested so that an SOS waits for neither table.
@@ -82,7 +58,7 @@ begin
         v_at := (p_alert.kept_facts ->> 'concern_at')::timestamptz;
     end if;
     return jsonb_strip_nulls(jsonb_build_object(
-        'template', v_template, 'advice', v_advice, 'raised_at', v_at, 'received_at', v_at,
+        'template', v_template, 'raised_at', v_at, 'received_at', v_at,
         'note', case v_template when 'wrote' then right(array_to_string(v_texts, ' / '), 1000) end
     ));
 end

@@ -9,9 +9,7 @@ declare
     v_warned core.alert_deliveries;
 begin
     if core.tells_words(p_delivery.kind) then
-        return v_ended || jsonb_build_object(
-            'template', p_delivery.kind, 'advice', case when p_alert.is_silent then 'do_not_call_walker' end
-        );
+        return v_ended || jsonb_build_object('template', p_delivery.kind);
     elsif v_other.kind is not null then
         select d.* into v_warned from core.alert_deliveries as d where d.delivery_id = v_other.delivery_id;
         perform core.copy_alert_messages(p_alert.alert_id, v_warned.alert_id)

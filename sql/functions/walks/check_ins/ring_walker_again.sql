@@ -11,7 +11,7 @@ begin
     end if;
     select array_agg(m.not_after) into v_ends from core.outbound_messages as m
     where m.user_id = p_watch.user_id and m.template = 'warning_call' and m.not_after > clock_timestamp();
-    if cardinality(v_ends) = 1 and not core.shows_open_alert(p_watch.user_id, null) then
+    if cardinality(v_ends) = 1 and core.may_ring_walker(p_watch) then
         perform core.notify_walker_urgently(p_watch.user_id, 'warning_call', jsonb_build_object(
             'expires_at', v_ends[1], 'event', (core.walker_warning(p_watch, 'overdue', p_now)).message
         ), 'call');

@@ -9,7 +9,7 @@ declare
         when p_warning = 'check_in_due' then 'check_in_due'
         when v_is_at_door then 'are_you_home'
         when not exists (select from core.alert_contacts(p_watch.user_id)) then 'pre_warning_alone'
-        when p_warning = 'late' and p_watch.reason = 'overdue' then 'arrival_due'
+        when p_watch.reason = 'overdue' then 'arrival_due'
         else 'pre_warning'
     end;
     -- Compute the message's expiry from the real clock, because p_now may be a simulated time.
@@ -40,8 +40,7 @@ begin
             else 'all'
         end
     );
-    -- Do not ring the phone of a walker who has called for help, because she may be hiding.
-    if p_warning = 'overdue' and v_template = 'pre_warning' and not core.shows_open_alert(p_watch.user_id, null) then
+    if p_warning = 'overdue' and v_template <> 'pre_warning_alone' and core.may_ring_walker(p_watch) then
         perform core.notify_walker_urgently(p_watch.user_id, 'warning_call', v_parameters, 'call');
     end if;
 end

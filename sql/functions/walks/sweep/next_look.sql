@@ -23,9 +23,9 @@ begin
         v_warning_at := core.check_in_warning_at(p_watch);
         v_due_at := least(v_concern.due_at, case when v_warning_at > p_now then v_warning_at end);
     end if;
-    -- The deadline of a warning that a silent alert or another watch holds back stays in the past too.
+    -- The deadline of a warning that her own alert or another watch holds back stays in the past too.
     if v_due_at <= p_now and not p_watch.is_alarm_due then
-        v_due_at := case when not core.is_hiding(p_watch.user_id) and not core.is_seen_at_door(p_watch) then v_due_at end;
+        v_due_at := case when not core.is_not_warned(p_watch.user_id) and not core.is_seen_at_door(p_watch) then v_due_at end;
     end if;
     return least(v_soon, v_due_at);
 end

@@ -45,9 +45,9 @@ begin
         v_event := case
             when v_stage <> 'active' then 'cleared'
             when core.check_in_warning_at(watch) <= p_now and core.check_in_warning_at(watch) is distinct from watch.warned_for
-                and not core.is_hiding(watch.user_id) then 'check_in_due'
+                and not core.is_not_warned(watch.user_id) then 'check_in_due'
         end;
-    elsif core.is_hiding(watch.user_id) then
+    elsif core.is_not_warned(watch.user_id) then
         v_event := case when v_concern <> 'at_destination' and p_now >= v_next.due_at + 2 * watch.grace then 'silent_grace_over' end;
     elsif v_concern = 'at_destination' then
         v_event := case when v_stage <> 'at_door' then 'quiet_at_destination'

@@ -1,0 +1,38 @@
+create or replace function core.without_our_texts(p_text text) returns text
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- People also write "Thank you." or "Are you OK?", so one short sentence does not make a text ours.
+    v_least constant integer := 25;
+    v_ours record;
+begin
+    while length(p_text) >= v_least loop
+        select b.start, max(f.at + length(p.piece)) as stop into v_ours
+        from core.message_templates as t
+        cross join strpos(p_text, split_part(left(t.body, 11), '{', 1)) as b (start)
+        cross join regexp_split_to_table(t.body, '\s*\{\w+\}[\s.,]*|[.?\u0964]\s+|[.\u0964]$|\n') as p (piece)
+        -- Names, places and links make a text longer than its template.
+        cross join lateral (
+            select b.start - 1 + nullif(strpos(substr(p_text, b.start, length(t.body) + 150), p.piece), 0)
+        ) as f (at)
+        where t.channel = 'sms' and t.body !~ '^\{' and b.start > 0 and length(p.piece) > 7
+            and strpos(p_text, split_part(left(t.body, 11), '{', 1)) > 0
+        group by t.template, t.language, b.start
+        having min(f.at) = b.start and sum(length(p.piece)) filter (where f.at is not null) >= v_least
+        order by b.start, sum(length(p.piece)) filter (where f.at is not null) desc
+        limit 1;
+        exit when not found;
+        p_text := left(p_text, v_ours.start - 1) || '…' || regexp_replace(
+            substr(p_text, v_ours.stop), '^[.?\u0964]?(\n[^\n]*: ''[^\n]*''[^\n]*)*(\s*…)?', ''
+        );
+        p_text := regexp_replace(p_text, '["“„«‘][\s\u00a0\u202f]*…[\s\u00a0\u202f]*["“”»’]', '“…”');
+    end loop;
+    return p_text;
+end
+$$;
+
+comment on function core.without_our_texts(text) is
+'Replaces each of our own SMS that a reply quotes or pastes by an ellipsis. It recognises them by the sentences of '
+'their templates. Private links must have become an ellipsis already.';
+grant execute on function core.without_our_texts(text) to saferoute_tasks;

@@ -1,0 +1,53 @@
+create or replace function core.quoted_words(
+    p_alert core.alerts, p_delivery core.alert_deliveries, p_told_until timestamptz
+) returns jsonb
+language plpgsql stable parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_tells_words constant boolean := core.tells_words(p_delivery.kind);
+begin
+    return (
+        with written as (
+            select
+                (e.content ->> 'contact_id')::uuid as contact_id,
+                coalesce(e.content ->> 'message', e.content ->> 'text') as words,
+                max(e.number) as number,
+                min(least((e.content ->> 'pressed_at')::timestamptz, e.at)) as written_at,
+                bool_or(case
+                    when v_tells_words then e.at > p_told_until is not false
+                    else p_delivery.first_news = 1 or (e.content ->> 'news')::integer >= p_delivery.first_news
+                end) is true as is_new
+            from core.alert_events as e
+            where e.alert_id = p_alert.alert_id and case
+                when v_tells_words then e.content ? 'is_news'
+                    and coalesce(e.content ->> 'contact_id' <> p_delivery.contact_id::text, e.at > p_alert.ended_at)
+                else e.content ->> 'message' is not null
+            end
+            group by 1, 2
+        )
+
+        select jsonb_agg(jsonb_build_object(
+            'words', left(n.words, 300),
+            'is_walker', n.contact_id is null,
+            'author', case
+                when n.contact_id is null then p_delivery.from_name
+                else core.contact_name(p_alert, n.contact_id, p_delivery.contact_id)
+            end,
+            'at', case when core.is_late(n.written_at, now()) then n.written_at end
+        ) order by n.number)
+        from (
+            select w.* from written as w
+            where w.is_new or not exists (select from written as o where o.is_new)
+            order by w.number desc
+            limit 3
+        ) as n
+    );
+end
+$$;
+
+comment on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) is
+'Returns the last three texts that a claimed delivery passes on, with their authors, or null. An alarm passes on the '
+'walker''s words: those that its channel has not carried, or else all. Any other message passes on what '
+'core.unheard_words has found since p_told_until.';
+grant execute on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) to saferoute_tasks;

@@ -1,0 +1,34 @@
+"""Shortens people's words for a message that passes them on."""
+
+import re
+
+LENGTH = 100
+"""A message quotes about this many characters, of all its texts together."""
+_SHORTEST = 20
+_QUOTATION_MARKS = str.maketrans(dict.fromkeys("\"\u201c\u201d\u201e\u201f\u00ab\u00bb\u2018\u2019\u2033\uff02", "'"))
+# Half a link, a coordinate or a phone number would lead somewhere else.
+_WHOLE = re.compile(r"\S*\w[./]+\w\S*[a-z]\S*|[-+]?\d(?:[-+\d.,;/ '°\u2032NSEW]*[\dNSEW])?\S?")
+
+
+def shortened(words: str, length: int) -> str:
+    """Return the start of one line of words, without any mark that could end the quotation."""
+    words = words.translate(_QUOTATION_MARKS)
+    if len(words) <= length:
+        return words
+    end = words.rfind(" ", length - _SHORTEST, length + 1)
+    end = length if end < 0 else end
+    for whole in reversed(list(_WHOLE.finditer(words))):
+        if whole.start() < end < whole.end():
+            end = whole.start()
+    return words[:end].rstrip() + "..."
+
+
+def share_of(lengths: list[int], total: int) -> int:
+    """Return how much of `total` each text may use. A short one leaves its rest to the others."""
+    share = 0
+    for done, length in enumerate(sorted(lengths)):
+        share = total // (len(lengths) - done)
+        if length > share:
+            break
+        total -= length
+    return max(share, _SHORTEST)
