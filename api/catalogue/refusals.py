@@ -57,8 +57,10 @@ _BY_CLASS = {
 _INTERNAL_CLASSES = ("53", "58", "F0", "XX")
 """SQLSTATE classes whose messages are hidden, because they reveal file paths and setting names."""
 _MASKS = {500: INTERNAL_ERROR, 503: "The server is too busy. Retry later."}
-_INNER_FUNCTION = re.compile(r"^(PL/pgSQL|SQL) function (?!(core\.)?call\()", re.MULTILINE)
-"""Matches a function in an error's context, except core.call, which runs the caller's filters."""
+_INNER_FUNCTION = re.compile(
+    r"^(PL/pgSQL|SQL) function (?!(core\.)?call(_once|_undone)?\()", re.MULTILINE
+)
+"""Matches a function in an error's context, except those that run the caller's filters."""
 
 _LONGEST_TEXT = 500
 """The maximum length of an error's message or details, in characters."""

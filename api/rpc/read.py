@@ -1,6 +1,7 @@
 """The second stage of a request: repair its text, and parse its arguments and options."""
 
 import base64
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from itertools import islice
@@ -31,6 +32,7 @@ _WHOLE_TYPES = (b"text/plain", b"text/xml", b"application/octet-stream")
 """Content types whose whole body is passed to a function's single unnamed parameter."""
 _MOST_UNKNOWN = 100
 """How many unknown arguments of an SOS reach PostgreSQL, which only lists their names."""
+_NUMBER = re.compile(r"-?[0-9]{1,9}(\.[0-9]{1,20})?(e-0[0-9])?")
 
 Pairs = list[tuple[str, str]]
 
@@ -80,6 +82,9 @@ def _read_post(
         if keys is not None and (endpoint is None or endpoint.taking_body(JSON_TYPE) is None):
             return _from_columns(value, names(keys), wanted)
         if isinstance(value, dict):
+            if endpoint is not None and endpoint.is_call_for_help(value):
+                value = _usable(value, endpoint)
+                body = orjson.dumps(value)
             return Asked(value, body.decode(), kind, wanted)
         return _from_non_object(value, body, endpoint, wanted)
     if kind != FORM and kind not in _WHOLE_TYPES:
@@ -90,6 +95,21 @@ def _read_post(
     if kind == FORM:
         return Asked(named, None, shape=wanted, hint=hint)
     return Asked({}, _json_of(body, kind), kind, wanted, hint)
+
+
+def _usable(named: Mapping[str, Any], endpoint: Endpoint) -> dict[str, Any]:
+    """Drop the arguments over which a call for help could be refused.
+
+    Beside the required ones and texts, it needs only the numbers of a position.
+    """
+    function = endpoint.functions[0]
+
+    def is_usable(name: str, value: object) -> bool:
+        if function.types.get(name) in ("double precision", "real"):
+            return _NUMBER.fullmatch(str(value)) is not None
+        return name in function.required or function.types.get(name) == "text"
+
+    return {name: value for name, value in named.items() if is_usable(name, value)}
 
 
 def _read_leniently(

@@ -46,7 +46,7 @@ def alert(client: httpx.Client, database: psycopg.Connection) -> Alert:
 @pytest.mark.parametrize(
     ("language", "text", "thanks"),
     [
-        ("en", "OK", "Thank you for helping Zoë"),
+        ("en", "OK", "Thank you for helping Zoe"),
         ("es", "sí!", "Gracias por ayudar a Zoë"),
         ("fr", " Oui.", "Merci d'aider Zoë"),
         ("de", "ja", "Danke, dass Sie Zoë helfen"),

@@ -6,6 +6,7 @@ Twilio is in tests/integration/messaging/test_replies.py, and /live in live/test
 """
 
 import json
+import time
 import uuid
 from datetime import UTC, datetime
 
@@ -131,6 +132,20 @@ def test_a_call_for_help_is_carried_out_whatever_its_url_says(client, database, 
     assert lost == {}
 
 
+@pytest.mark.parametrize(
+    "more", [{"as_of": "10:00"}, {"lon": "-1,99", "lat": [51]}, {"accuracy_m": 1e99}, {"note": "x"}]
+)
+def test_a_wrong_argument_loses_no_call_for_help_by_link(client, walker, more):
+    body = {"token": walker.check_in_token(), "answer": "help", **more}
+    assert client.post("/rpc/check_in_by_link", json=body).status_code == 200
+    assert walker.is_helped()
+
+
+def test_a_wrong_column_of_a_call_about_an_alert_is_the_callers_mistake(client):
+    answer = client.post("/rpc/acknowledge_by_link?select=nosuch", json={"token": "x"})
+    assert_error(answer, 400, "42703")
+
+
 def test_a_call_for_help_by_link_cannot_be_a_dry_run(client, walker):
     body = {"token": walker.check_in_token(), "answer": "help"}
     answer = client.post("/rpc/check_in_by_link", json=body, headers={"prefer": "tx=rollback"})
@@ -146,13 +161,33 @@ def test_a_call_for_help_by_link_cannot_be_a_dry_run(client, walker):
         '{"device_id": "KEY", "_type": "location", "extras": {"alarm": "SOS"}}\0',
         "id=KEY&alarm=sos%00",
         "id=KEY&" + "x=1&" * 300 + "alarm=sos",
+        "\ufeffalarm=sos&id=KEY\0",
+        "id=KEY&alarm%00=sos",
     ],
-    ids=["cut off", "nan", "deep", "unknown place", "NUL", "many fields"],
+    ids=["cut off", "nan", "deep", "unknown place", "NUL", "many fields", "mark", "NUL in name"],
 )
 def test_a_trackers_sos_counts_in_a_message_that_cannot_be_read(client, walker, message):
     key = walker.call("add_tracker", tracker_id=str(uuid.uuid4()), name="Phone")["key"]
     assert client.post("/track", content=message.replace("KEY", key)).status_code == 200
     assert walker.is_helped()
+
+
+@pytest.mark.parametrize(
+    "message", ['{"device_id": "KEY", "alarm": "sos", "', "id=KEY&alarm=sos"]
+)
+def test_a_trackers_sos_counts_in_utf_16(client, walker, message):
+    key = walker.call("add_tracker", tracker_id=str(uuid.uuid4()), name="Phone")["key"]
+    client.post("/track", content=message.replace("KEY", key).encode("utf-16"))
+    assert walker.is_helped()
+
+
+def test_a_trackers_next_sos_with_the_same_old_fix_is_a_new_alert(client, walker):
+    key = walker.call("add_tracker", tracker_id=str(uuid.uuid4()), name="Phone")["key"]
+    sos = f"/track?id={key}&lat=51.2&lon=-1.9&timestamp={int(time.time())}&alarm=sos"
+    for battery, is_new in (50, True), (50, False), (49, True):
+        client.post(f"{sos}&batt={battery}")
+        assert any(not each["ended_at"] for each in walker.call("my_alerts")) == is_new
+        walker.call("end_all_alerts")
 
 
 def test_a_tracker_that_only_quotes_an_sos_raises_none(client, walker):

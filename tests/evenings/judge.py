@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from itertools import chain, pairwise
 
 from tests.evenings import timetable
+from tests.evenings.advice import advice_is_right, silence_is_advised
 from tests.evenings.passed_on import words_reach_phones
 from tests.evenings.record import (
     ALARMS,
@@ -314,6 +315,7 @@ def _has_news(r: Record, her: str, alert: str, closed_at: float) -> bool:
 
 
 def silence_is_kept(r: Record, her: str) -> Findings:
+    yield from advice_is_right(r, her)
     presses = r.of(her, "pressed")
     for press in presses:
         if press.is_silent:
@@ -331,6 +333,7 @@ def silence_is_kept(r: Record, her: str) -> Findings:
                 "a silent alarm made a sound",
                 press.at,
             )
+            yield from silence_is_advised(r, her, press.alert, press.at - 1, until - 1)
 
 
 PROMISES = {

@@ -66,7 +66,7 @@ def test_a_broken_rule_is_found_and_shrunk_to_a_short_story(primary, renew_templ
     fault = "a late contact was not told"
     with server_on(primary, "broken", renew_template().template_dbname) as broken:
         broken.database.execute(
-            "delete from evening.alert_transitions where event = 'consent_changed'"
+            "update evening.alert_transitions set owes = '{}' where event = 'consent_changed'"
         )
         steps = next(s for s in map(draw, range(0, 300, 3)) if fault in play(broken, s)[0].faults)
         story = read(shortest_story(broken, steps, fault))

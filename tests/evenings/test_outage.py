@@ -105,7 +105,7 @@ def test_a_reply_at_the_last_moment_that_we_name_wakes_nobody(server, has_code, 
     family = Outage(server, code=has_code)
     family.begin(first_poll_s)
     family.wait(11.5)
-    hour, minute = re.search(r"before (\d\d):(\d\d)", family.ana.thread()[-1].text).groups()
+    hour, minute = re.search(r"by (\d\d):(\d\d)", family.ana.thread()[-1].text).groups()
     family.reply(family.ana, "HOME", server.seconds(f"{server.time(0)[:11]}{hour}:{minute}Z"))
     family.wait(10 if has_code else 30)  # With a code, she must answer the next warning too.
     assert not family.alarms
@@ -198,7 +198,7 @@ def test_an_sms_has_her_words_while_its_link_is_out_of_reach(server):
     family.wait(2)
     family.reply(family.ana, "help I am at the station")
     messages = family.wait(0.5)
-    assert "Message: help I am at the station" in read_by("Mum", messages)
+    assert 'wrote: "help I am at the station' in read_by("Mum", messages)
     assert "If the link does not open, the fault is ours" in read_by("Mum", messages)
     family.reply(family.ana, "platform 2")
     family.reply(family.ana, "blue coat")
@@ -213,7 +213,7 @@ def test_the_alarm_of_a_watch_has_the_words_that_we_did_not_understand(server):
     family.wait(9.5)
     family.reply(family.ana, "a man keeps walking behind me")
     messages = family.wait(15)
-    assert "Message: a man keeps walking behind me" in family.alarms[0].text
+    assert 'wrote: "a man keeps walking behind me' in family.alarms[0].text
     assert "keys may not work" in read_by("Mum", messages, "voice")
 
 
@@ -296,7 +296,7 @@ def test_her_queued_arrival_ends_the_alarm_and_wakes_nobody_else(server, has_cod
 
 @pytest.mark.parametrize(
     ("name", "minutes"),
-    [("arrival_due", 8.9), ("pre_warning", 10.9), ("own_alarm_raised", 12.9)],
+    [("arrival_due", 8.9), ("arrival_due", 10.9), ("own_alarm_raised", 12.9)],
 )
 def test_a_waiting_message_is_withdrawn_once_she_has_arrived(server, name, minutes):
     family = Outage(server)

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.evenings.family import read_by
+from tests.evenings.family import Family, read_by
+from tests.life_cycle.walker import CANCEL_CODE
 
 
 def words(family, field="messages", **which):
@@ -49,11 +50,12 @@ def close(family):
         ("bea", "Mum", "Sorry I can't go, a man has her phone"),
     ],
 )
-def test_a_contacts_words_send_the_others_the_link(family, before, who, other, text):
+def test_a_contacts_words_are_quoted_to_the_others(family, before, who, other, text):
     before(family)
     family.text(getattr(family, who), text)
     [news] = family.wait(20)
     assert (news.to, news.channel, news.template) == (other, "sms", "contact_wrote")
+    assert f'\n{who.title()} wrote: "{text}"\n' in news.text
     page = family.server.call("api.alert_by_link", token=news.token)
     assert page["contact_messages"][-1]["text"] == text
 
@@ -129,11 +131,35 @@ def test_our_own_words_and_links_are_neither_obeyed_nor_shown(family, form):
     assert not read_by("Mum", family.wait(1))
     alarm = read_by("Mum", family.wait(3))
     family.text(family.mum, form.format(alarm))
-    family.text(family.mum, f"look {alarm.splitlines()[2]}")
+    family.text(family.mum, f"look {alarm.splitlines()[3]}")
     shown = words(family) + words(family, "contact_messages")
     assert len(shown) == 4
     assert max(map(len, shown)) < 20, shown
     assert family.page(family.bea)["state"] == "active"
+
+
+@pytest.mark.parametrize("form", ["Liked “{}”", 'Liked "{}"', "{}"])
+@pytest.mark.parametrize("before", [pause, close])
+def test_words_that_we_have_quoted_do_not_become_the_readers_own(family, before, form):
+    before(family)
+    family.text(family.mum, "I can't find her")
+    family.text(family.mum, "OK")
+    family.wait(2)
+    family.text(family.mum, "She is NOT SAFE with him I think, call the police maybe")
+    family.wait(2)
+    for ours in family.bea.thread():
+        family.text(family.bea, form.format(ours.text))
+    shown = [m["text"] for m in family.page(family.bea)["contact_messages"] if m["is_yours"]]
+    assert max(map(len, shown)) < 20, shown
+
+
+def test_each_text_is_quoted_once_and_without_her_code(server):
+    family = Family(server, code=True)
+    family.sos(by="tracker")
+    for text, quoted in ("blue van", "blue van"), (f"he wants {CANCEL_CODE}", "he wants ****"):
+        family.text(family.ana, text)
+        [sms] = (m.text for m in family.wait(1.1) if (m.to, m.template) == ("Bea", "wrote"))
+        assert sms.splitlines()[1] == f'Ana wrote: "{quoted}"'
 
 
 def test_a_cry_beside_our_quoted_words_is_heard(family):

@@ -31,7 +31,7 @@ def evening(server):
         ("10:30 Ana texts, text=Yes", True),
         ("12:30 Ana texts, text=Sorry fell asleep. I'm home", True),
         ("10:30 Ana texts, text=OK", False),
-        ("12:30 Ana texts, text=Yes", False),
+        ("12:30 Ana texts, text=Yes", True),
         ("10:30 Ana texts, text=hmm he is here; 10:50 Ana texts, text=Yes", False),
         ("10:30 Ana texts, text=No; 10:50 Ana texts, text=Yes", False),
         ("12:30 Ana texts, text=OK; 22:50 Ana texts, text=Yes", True),

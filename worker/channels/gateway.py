@@ -6,10 +6,10 @@ import math
 import re
 from typing import Any
 
+from common.gsm import is_gsm
 from common.providers.gateways import Gateway, filled, matches, placeholders_in, values_at
 from worker.channels import HURRIED_S, Message, Sent
 from worker.channels.sms import valid_s
-from worker.channels.sms_parts import is_gsm
 from worker.outside.breakers import Service, turn
 from worker.outside.errors import BlockedError, RefusedError, TryAgainError, UnavailableError
 from worker.outside.http import Answer, Outgoing

@@ -4,15 +4,12 @@ import re
 from collections.abc import Mapping
 from datetime import UTC, datetime, tzinfo
 from typing import Any
-from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
-from common import languages
+from common import gsm, languages
 from common.languages import Texts
 
 _WORDS = languages.read("language")
-_GSM = frozenset("ÄÅÆÉÑÖØÜßàäåæèéìñòöøùü")
-"""The accented letters of the GSM alphabet."""
 
 
 def where(parameters: Mapping[str, Any], language: str) -> str:
@@ -33,18 +30,18 @@ def where(parameters: Mapping[str, Any], language: str) -> str:
     if (place := parameters.get("place_in_words")) and place != parameters.get("place"):
         # Phones turn coordinates into a link to directions, which must not lead to the start.
         place = _street(place, parameters) if is_only_start else f"{place}; {position}"
-        position = _plain(place, words)
+        position = gsm.simplified(place, language)
     if (accuracy_m := parameters.get("accuracy_m")) is not None and not is_only_start:
         position = _phrase(words, "poor", position=position, metres=round(accuracy_m))
     position = _dated(position, parameters, words, is_spoken=False)
-    if destination := _plain(_street(parameters.get("destination"), parameters), words):
+    if destination := gsm.simplified(_street(parameters.get("destination"), parameters), language):
         position = _phrase(words, "bound", start=position, destination=destination)
     if (battery_pct := parameters.get("battery_pct")) is not None:
         position = _phrase(words, "battery", position=position, percent=round(battery_pct))
     return position
 
 
-def _phrase(words: Texts, key: str, **values: object) -> str:
+def _phrase(words: Texts, key: str, /, **values: object) -> str:
     return str(words["phrases"][key]).format(**values)
 
 
@@ -100,7 +97,7 @@ def when(parameters: Mapping[str, Any], language: str, *, is_spoken: bool) -> st
     if at.tzinfo is UTC:
         time += " UTC"
     elif place := parameters.get("place"):
-        time = _phrase(words, "here", time=time, place=_plain(place, words))
+        time = _phrase(words, "here", time=time, place=gsm.simplified(place, language))
     elif parameters.get("raised_at") is not None and not is_spoken:
         # Outside the imported cities, nothing else tells a contact abroad whose clock this is.
         time += " " + re.sub(r"^(?=[+-])", "UTC", at.tzname() or "")
@@ -154,14 +151,3 @@ def _time(at: datetime, today: datetime | None, words: Texts, *, is_spoken: bool
     if today is None or at.date() == today.date():
         return time
     return _phrase(words, "day", time=time, day=at.day, month=words["months"][at.month - 1])
-
-
-def _plain(name: str, words: Texts) -> str:
-    """Strip accents outside the GSM alphabet, which would make the SMS need more parts.
-
-    Names keep their accents in a language whose messages need Unicode anyway.
-    """
-    if name.isascii() or not words["is_gsm"]:
-        return name
-    letters = normalize("NFC", name)
-    return "".join(each if each in _GSM else normalize("NFD", each)[0] for each in letters)

@@ -5,14 +5,14 @@ import re
 LENGTH = 100
 """A message quotes about this many characters, of all its texts together."""
 _SHORTEST = 20
-_QUOTATION_MARKS = str.maketrans(dict.fromkeys("\"\u201c\u201d\u201e\u201f\u00ab\u00bb\u2018\u2019\u2033\uff02", "'"))
+_QUOTATION_MARK = re.compile(r'["\u00ab\u00bb\u2018-\u201f\u2033\uff02]')
 # Half a link, a coordinate or a phone number would lead somewhere else.
 _WHOLE = re.compile(r"\S*\w[./]+\w\S*[a-z]\S*|[-+]?\d(?:[-+\d.,;/ '°\u2032NSEW]*[\dNSEW])?\S?")
 
 
 def shortened(words: str, length: int) -> str:
     """Return the start of one line of words, without any mark that could end the quotation."""
-    words = words.translate(_QUOTATION_MARKS)
+    words = _QUOTATION_MARK.sub("'", words)
     if len(words) <= length:
         return words
     end = words.rfind(" ", length - _SHORTEST, length + 1)

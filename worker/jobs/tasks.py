@@ -229,7 +229,7 @@ def _message(claim: Mapping[str, Any]) -> Message:
     if template is None:
         raise RefusedError("the message has no template: run `saferoute migrate`")
     try:
-        subject, text, one_way_text = texts.message(template, claim["parameters"], channel, language)
+        subject, text, one_way = texts.message(template, claim["parameters"], channel, language)
     except KeyError as error:
         raise RefusedError(
             f"the message's template has an unknown field, {error.args[0]}"
@@ -240,7 +240,7 @@ def _message(claim: Mapping[str, Any]) -> Message:
         language=language,
         subject=subject,
         text=text,
-        one_way_text=one_way_text,
+        one_way_text=one_way,
         idempotency_key=claim["idempotency_key"],
         queued_at=datetime.fromisoformat(claim["queued_at"]),
         # `is_alarm` is true for messages about alerts and watched walks. They are recognised by the

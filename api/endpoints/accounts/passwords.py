@@ -97,7 +97,9 @@ def weakness(password: str) -> str | None:
 def _is_common(password: str) -> bool:
     """Return whether this is a common password, a slight variation of one, or a simple pattern."""
     if len(password) > _LONGEST_JUDGED:
-        return len(set(password)) == 1
+        # A long password is weak if it only repeats a short one.
+        period = (password * 2).find(password, 1)
+        return period <= _LONGEST_JUDGED and _is_common(password[:period])
     from zxcvbn import zxcvbn  # Its lists take 15 MB, which the lane for alarms never needs.
 
     score: int = zxcvbn(password, user_inputs=["saferoute"])["score"]

@@ -22,7 +22,7 @@ Point = dict[str, Any]
 _KEY = re.compile(r"[A-Za-z0-9_-]{43}")
 # These find an SOS and its key in a message that is cut off, or whose form we do not know.
 _SOS_IN_JSON = re.compile(rb'"alarm"\s*:\s*"sos\b', re.IGNORECASE)
-_SOS_IN_FORM = re.compile(rb"(?:^|[&?])alarm=sos\b", re.IGNORECASE)
+_SOS_IN_FORM = re.compile(rb'(?:^|[&?])alarm(?:%00)?=sos\b|name="alarm"\s+sos\b', re.IGNORECASE)
 _KEY_IN_JSON = re.compile(rb'"device_id"\s*:\s*"([\w-]{43})"')
 _KNOT_MPS = 1852 / 3600
 _KMH_MPS = 1 / 3.6
@@ -115,13 +115,13 @@ def read(query: bytes, authorization: bytes | None, body: bytes) -> Report:
         try:
             parsed, body = parsed_json(body)
         except ValueError:
-            parsed = {}
+            parsed, body = {}, _narrowed(body)
             keys += [key.decode() for key in _KEY_IN_JSON.findall(body)]
         for message in parsed if parsed and isinstance(parsed, list) else [parsed]:
             keys.append(_read_json(report, _object(message)))
         sos_in_body = _SOS_IN_JSON
     else:
-        body = body.strip()
+        body = _narrowed(body).strip()
         form = _form_fields(body)
         keys += form.get("id"), form.get("deviceid")
         report.is_unreadable = bool(body) and not form
@@ -131,6 +131,11 @@ def read(query: bytes, authorization: bytes | None, body: bytes) -> Report:
     report.is_sos = report.is_sos or bool(_SOS_IN_FORM.search(query) or sos_in_body.search(body))
     report.key = _first_key(keys)
     return report
+
+
+def _narrowed(body: bytes) -> bytes:
+    """Drop byte order marks and NULs, which leaves the ASCII of any Unicode encoding."""
+    return body.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff")
 
 
 def key_outside_body(query: bytes, authorization: bytes | None) -> str | None:

@@ -15,15 +15,16 @@ from tests.contract.pages.steps import (
     settle_in,
     wake,
 )
-from tests.contract.pages.taps import DIALOG, double_tap
-from tests.support.console import Phone
+from tests.contract.pages.taps import DIALOG
+from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
 from tests.support.waiting import eventually
 
 SILENT = "Silent SOS"
 REPLY = "select tasks.note_reply('twilio', %s, %s)"
 CLOSE_EARLIER = """
-update core.alerts set raised_at = now() - interval '70 min', ended_at = now() - interval '65 min'
+update core.alerts set raised_at = now() - interval '70 min', ended_at = now() - interval '65 min',
+    provisional_until = now() + interval '20 min'
 where user_id = %s
 """
 CALLS = """
@@ -38,15 +39,26 @@ async def expect_calls(town: Town, phone: Phone, *silent: bool) -> None:
     await asyncio.to_thread(eventually, lambda: town.one(CALLS, phone.walker.person) == [*silent])
 
 
+async def hold(phone: Phone) -> None:
+    """Hold the button down until it has filled. An open dialog may lie over it."""
+    mouse, button = phone.page.mouse, phone.page.locator("#silent-sos")
+    box = await button.bounding_box()
+    await mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    await mouse.down()
+    await expect(button).not_to_have_class("held")
+    await mouse.up()
+
+
 async def press_silently(phone: Phone) -> None:
     """Raise a silent SOS without a countdown, and wait until the screen shows nothing of it."""
     await phone.page.evaluate("localStorage['saferoute.countdown'] = 0")
-    await double_tap(phone.button(SILENT), until="#alert-open:text-is('Sent')")
+    await hold(phone)
+    await expect(phone.page.locator("#alert-open")).to_have_text("Sent")
     await phone.check("silent-sent")
     await expect(phone.page.locator("#alert-bar")).to_be_hidden()
 
 
-async def test_one_tap_raises_it_and_the_phone_stays_silent(town: Town, phone: Phone) -> None:
+async def test_a_long_press_raises_it_and_the_phone_stays_silent(town: Town, phone: Phone) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
     await phone.tap("Speak the directions")
@@ -100,11 +112,31 @@ async def test_a_late_position_and_the_red_button_keep_it_silent(town: Town, pho
     await expect(phone.page.locator("#help")).to_contain_text("The alert is over")
 
 
+async def test_a_tap_only_says_what_to_do_and_a_key_raises_it(town: Town, phone: Phone) -> None:
+    settle_in(town, phone.walker)
+    await phone.sign_in()
+    button = phone.page.locator("#silent-sos")
+    assert await is_in_reach(button)
+    assert (await button.bounding_box())["y"] > 0.8 * phone.page.viewport_size["height"]
+    await phone.page.evaluate("""() => {
+      const button = document.getElementById("silent-sos");
+      const finger = {bubbles: true, pointerType: "touch", width: 20, height: 20};
+      for (const type of ["pointerdown", "pointerup", "click"]) {
+        button.dispatchEvent(new PointerEvent(type, finger));
+      }
+      window.hint = button.textContent;
+    }""")
+    assert await phone.page.evaluate("hint") == "Hold it down"
+    await expect(phone.page.locator("#alert-bar")).to_be_hidden()
+    await button.press("Enter")
+    await expect_calls(town, phone, True)
+
+
 async def test_it_can_be_cancelled_during_the_countdown(town: Town, phone: Phone) -> None:
     settle_in(town, phone.walker)
     town.call("set_alert_settings", phone.walker, countdown_s=60)
     await phone.sign_in()
-    await phone.tap(SILENT)
+    await hold(phone)
     await expect(phone.page.locator("#help")).to_have_attribute("data-state", "countdown")
     await phone.check("silent-countdown")
     await phone.tap("Sending. Open to cancel.")
@@ -118,10 +150,9 @@ async def test_it_silences_an_sos_that_has_just_begun(town: Town, phone: Phone) 
     town.call("set_alert_settings", phone.walker, countdown_s=60)
     await phone.move(*START)
     await phone.sign_in()
-    box = await phone.button(SILENT).bounding_box()
     await phone.tap(SOS)
     await expect(phone.page.locator("#help-count")).to_be_visible()
-    await phone.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    await hold(phone)
     await expect(phone.page.locator(DIALOG)).to_have_count(0)
     silent = "select bool_and(is_silent) from core.alerts where user_id = %s"
     await asyncio.to_thread(eventually, lambda: town.one(silent, phone.walker.person))
@@ -134,7 +165,7 @@ async def test_she_is_told_if_it_has_not_got_through(town: Town, phone: Phone) -
     await page.evaluate("localStorage['saferoute.countdown'] = 0")
     await expect(phone.button("Sign out")).to_be_visible()
     await page.context.set_offline(True)
-    await phone.tap(SILENT)
+    await hold(phone)
     await expect(page.locator("#alert-bar")).to_contain_text("Not delivered")
     await phone.check("silent-unsent")
     await page.context.set_offline(False)

@@ -117,7 +117,7 @@ def test_a_poor_position_is_given_with_its_accuracy(texts) -> None:
 def test_an_sms_has_few_parts(rendered_messages) -> None:
     for name, channel, language, _, body in rendered_messages:
         # These are only sentences of other texts.
-        if channel != "sms" or re.match(r"call_walker$|words_|(link|note|keys)_in", name):
+        if channel != "sms" or re.match(r"call_walker$|words_|read_|(link|keys)_in", name):
             continue
         is_gsm = set(body.replace("ë", "e")) <= GSM
         assert is_gsm == IS_GSM[language], (name, language, set(body) - GSM)

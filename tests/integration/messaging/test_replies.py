@@ -76,7 +76,7 @@ def test_an_ok_reply_found_by_polling_acknowledges_the_alert_once_and_is_answere
     wait_until(lambda: state(workers.db, alert_id) == "acknowledged")
     [answer] = stand_ins.recorder.wait(1, "sms")
     assert answer["address"] == alert_calls.MUM
-    assert answer["text"].startswith("Thank you for helping Zoë")
+    assert answer["text"].startswith("Thank you for helping Zoe")
     look(workers)
     assert alert_calls.events(workers.db, alert_id).count("acknowledged") == 1
     assert len(stand_ins.recorder.records("sms_list")) >= 2

@@ -56,6 +56,9 @@ def test_an_sms_stays_queued_during_a_twilio_account_error_while_other_channels_
     wait_until(lambda: alert_calls.deliveries(db, alert_id, tier=2) == [("voice", "sent", 1)])
 
     recorder.behaviours.clear()
+    # A refused attempt that is still on its way would begin its wait after that minute.
+    in_flight = "select from core.alert_deliveries where state = 'queued' and claimed_until > now()"
+    wait_until(lambda: not db.execute(in_flight).rowcount)
     db.execute("select tests.pass('61 seconds')")
     workers.enqueue("alarm", "sweep")
     wait_until(lambda: ("sms", "sent", 1) in alert_calls.deliveries(db, alert_id))

@@ -86,13 +86,14 @@ async def test_hashing_is_refused_when_its_queue_is_full(
         ("x" * 9, False),
         ("short pwd", False),
         ("y" * 300, False),
-        ("ab" * 128, True),
+        ("ab" * 127 + "cd", True),
         ("ab" * 128 + "a", False),
         ("1234567890", False),
         ("Password1234", False),
         *(("Password123!", False), ("P@ssw0rd2024", False), ("1qaz2wsx3edc", False)),
         *(("saferoute123", False), ("basketball", False), ("y" * 200, False)),
         ("aaaaaaaaaaaa", False),
+        *(("password" * 4, False), ("1234567890" * 7, False), ("ab" * 128, False)),
     ],
 )
 def test_short_long_and_common_passwords_are_rejected(password: str, is_good: bool) -> None:

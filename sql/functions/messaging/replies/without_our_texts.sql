@@ -8,24 +8,30 @@ declare
     v_ours record;
 begin
     while length(p_text) >= v_least loop
-        select b.start, max(f.at + length(p.piece)) as stop into v_ours
-        from core.message_templates as t
+        select
+            b.start,
+            greatest(
+                max(f.at + length(p.piece)),
+                case when strpos(t.body, '{link}') > 0 then b.start + strpos(w.span, '…') end
+            ) as stop
+        into v_ours
+        from (
+            select distinct m.body from core.message_templates as m
+            where m.channel = 'sms' and not starts_with(m.body, '{')
+                and strpos(p_text, split_part(left(m.body, 11), '{', 1)) > 0
+        ) as t
         cross join strpos(p_text, split_part(left(t.body, 11), '{', 1)) as b (start)
         cross join regexp_split_to_table(t.body, '\s*\{\w+\}[\s.,]*|[.?\u0964]\s+|[.\u0964]$|\n') as p (piece)
-        -- Names, places and links make a text longer than its template.
-        cross join lateral (
-            select b.start - 1 + nullif(strpos(substr(p_text, b.start, length(t.body) + 150), p.piece), 0)
-        ) as f (at)
-        where t.channel = 'sms' and t.body !~ '^\{' and b.start > 0 and length(p.piece) > 7
-            and strpos(p_text, split_part(left(t.body, 11), '{', 1)) > 0
-        group by t.template, t.language, b.start
+        -- Names, advice and quoted words make a text longer than its template.
+        cross join substr(p_text, b.start, length(t.body) + 300) as w (span)
+        cross join lateral (select b.start - 1 + nullif(strpos(w.span, p.piece), 0)) as f (at)
+        where length(p.piece) > 6
+        group by t.body, b.start, w.span
         having min(f.at) = b.start and sum(length(p.piece)) filter (where f.at is not null) >= v_least
         order by b.start, sum(length(p.piece)) filter (where f.at is not null) desc
         limit 1;
         exit when not found;
-        p_text := left(p_text, v_ours.start - 1) || '…' || regexp_replace(
-            substr(p_text, v_ours.stop), '^[.?\u0964]?(\n[^\n]*: ''[^\n]*''[^\n]*)*(\s*…)?', ''
-        );
+        p_text := left(p_text, v_ours.start - 1) || '…' || regexp_replace(substr(p_text, v_ours.stop), '^[.?\u0964]', '');
         p_text := regexp_replace(p_text, '["“„«‘][\s\u00a0\u202f]*…[\s\u00a0\u202f]*["“”»’]', '“…”');
     end loop;
     return p_text;

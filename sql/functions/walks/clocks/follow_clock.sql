@@ -8,11 +8,11 @@ declare
     -- The network and the age of a fix vary by a few seconds. The lag of a queue changes by more, because a phone sends
     -- its queue faster than it has recorded it.
     v_jitter constant interval := '5 seconds';
-    v_steady_for constant interval := '20 seconds';
     v_steady_uploads constant integer := 3;
     -- This interval has no days, whose length would depend on the caller's time zone.
     v_lag constant interval := make_interval(secs => floor(extract(epoch from p_now - p_newest_at)));
     v_clock core.phone_clocks;
+    v_steady_for interval;
 begin
     select c.* into v_clock from core.phone_clocks as c where c.source_id = p_source_id;
     v_clock.correction := core.clock_correction(v_clock.correction, p_newest_at, p_now);
@@ -29,6 +29,8 @@ begin
         v_clock.uploads := 0; -- The known correction explains this time.
     elsif v_clock.uploads > 0 and v_lag - v_clock.lag between -v_jitter and v_jitter then
         v_clock.uploads := v_clock.uploads + 1;
+        -- Over a slow link, a queue can leave at nearly its own pace. Any drift must therefore be watched for longer.
+        v_steady_for := case when v_lag - v_clock.lag between '-1 second' and '1 second' then '20 seconds' else '1 minute' end;
         if v_clock.uploads >= v_steady_uploads and p_now - v_clock.steady_since >= v_steady_for then
             v_clock.correction := least(v_lag, v_clock.lag);
         end if;

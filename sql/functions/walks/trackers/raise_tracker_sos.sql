@@ -8,8 +8,10 @@ declare
     v_tracker core.trackers;
     v_journey_id uuid;
     -- Derive the alert id from the key and the message's time, because tracker apps send no id. A repeated message then
-    -- gets the same id.
-    v_alert_id uuid := md5(p_digest || timestamptz_send(p_sent_at))::uuid;
+    -- gets the same id. A new press may carry the time of the same old fix, and differ only in its battery level.
+    v_alert_id uuid := md5(p_digest || timestamptz_send(p_sent_at) || convert_to(
+        case when p_pressed_at is null then coalesce(p_point ->> 'battery_pct', '') else '' end, 'UTF8'
+    ))::uuid;
     v_correction interval;
     v_position_at timestamptz := p_point ->> 'recorded_at';
     v_alert json;

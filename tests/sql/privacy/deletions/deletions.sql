@@ -106,9 +106,9 @@ select tests.pass('1 minute');
 select tests.send_due();
 select count(tasks.continue_deletions()) from generate_series(1, 50);
 select is(tests.points('00000000-0000-7000-8000-0000000000a2'), 1::bigint, 'the walk stays while a contact can reopen the alert');
-update core.alerts set provisional_until = provisional_until - interval '1 hour';
+update core.alerts set provisional_until = provisional_until - interval '61 minutes';
 select is_empty('select from ops.deletions where waits_for_alert', 'no deletion waits once that hour has passed');
-update core.alerts set provisional_until = provisional_until + interval '1 hour';
+update core.alerts set provisional_until = provisional_until + interval '61 minutes';
 select core.answer_alert('00000000-0000-7000-8000-0000000000a2', c.contact_id, 'not_safe', 'link') from core.contacts as c
 where c.name = 'Joe';
 select isnt_empty('select from core.alerts where ended_at is null', 'a contact can reopen the deleted user''s alert');

@@ -1,5 +1,5 @@
 -- A steady lag between a phone's times and their arrival is its clock's error. A queue is not.
-select plan(19);
+select plan(20);
 
 create temporary sequence walks;
 create function pg_temp.set_off() returns void language sql as $$
@@ -70,6 +70,10 @@ select pg_temp.set_off();
 select pg_temp.send(n / 2.0 - 60, n / 20.0, least(n * 40, 1000)) from generate_series(0, 40) as n;
 select is(pg_temp.newest(), -40.0, 'a queue from before the walk keeps its times');
 select is(tests.sweep(2.5, 3, 5), 'active started', 'it causes no arrival');
+
+select pg_temp.set_off();
+select pg_temp.send(n / 60.0 - 60, n * 1.15 / 60, n * 1.4) from generate_series(0, 120) as n;
+select is(pg_temp.newest(), -58.0, 'so does a dense queue over a slow link');
 
 -- The rest happens now, after two uploads that were an hour late.
 create function pg_temp.was_late(p_source_id uuid) returns void language sql as $$

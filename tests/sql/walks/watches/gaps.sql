@@ -28,14 +28,14 @@ select is(tests.reply('+442079460100', 'Ok call the cops'), 'sos_raised', 'a war
 select is(tests.work(), '{00 arrival_due,23 alert_sos,25 alert_sos,ben alert_sos}', 'her contacts are alerted at once');
 select is(api.alert_by_link(tests.link('+442079460125')) ->> 'message', 'Ok call the cops', 'they see her words');
 select pg_temp.sweep(8);
-select is(tests.work(), '{00 pre_warning}', 'a walker who has called for help is not phoned');
+select is(tests.work(), '{}', 'a walker who has called for help is not warned');
 select is(tests.reply('+442079460100', 'OK'), 'alarm_raised', 'a later OK does not end that alert, and she is told so');
 
 select pg_temp.walk(2);
 reset role;
 select alike(tasks.note_reply('twilio', '+442079460100', 'ok the bus is weird') ->> 'link', '%/check-in#%', 'an unclear reply gets a link');
 select is(pg_temp.sweep(8), 'overdue overdue', 'an unclear reply does not hold the watch back');
-select is(tests.work(), '{00 arrival_due,00 pre_warning,00 warning_call call}', 'the last warning is also a call');
+select is(tests.work(), '{00 arrival_due,00 arrival_due}', 'after it, the last warning is no call');
 select is(pg_temp.sweep(14), 'alarm overdue', 'the alarm goes out');
 select tests.reply('+442079460100', 'he got on too');
 select tests.work();

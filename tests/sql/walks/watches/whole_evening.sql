@@ -27,11 +27,13 @@ select tests.zoe();
 select ok(api.cancel_sos(tests.id(50))::jsonb @> '{"state": "active", "cause": "overdue"}', 'cancelling a press keeps a missed deadline');
 select is(api.cancel_sos(tests.id(50)) ->> 'state', 'active', 'so does a repeat of that call');
 select is(api.cancel_sos((api.my_watch(tests.walk_id(2)) ->> 'alert_id')::uuid) ->> 'state', 'cancelled', 'the id of the watch''s alarm ends it');
-select isnt(tests.reply('+442079460100', 'on my way home'), 'walk_ended', 'a reply that only mentions home ends no walk');
+select tests.reply('+442079460100', 'on my way home');
+select isnt(api.my_watch(tests.walk_id(2)) ->> 'state', 'ended', 'a reply that only mentions home ends no walk');
 select api.set_alert_settings(0, '1111', '9999');
 select is(tests.reply('+442079460100', 'Home, thanks'), 'checked_in', 'with a cancel code, "home" ends no walk');
 select api.set_alert_settings(cancel_code => '', current_code => '1111');
-select isnt(tests.reply('+442079460100', 'arrived'), 'walk_ended', 'nor does "arrived", which may mean at a friend''s');
+select tests.reply('+442079460100', 'arrived');
+select isnt(api.my_watch(tests.walk_id(2)) ->> 'state', 'ended', 'nor does "arrived", which may mean at a friend''s');
 select is(tests.reply('+442079460100', 'Yes, I am home. Thanks'), 'walk_ended', 'without a code, "home" ends it');
 
 -- A tracker whose clock is five minutes slow.
