@@ -47,9 +47,9 @@ def alert(client: httpx.Client, database: psycopg.Connection) -> Alert:
     ("language", "text", "thanks"),
     [
         ("en", "OK", "Thank you for helping Zoe"),
-        ("es", "sí!", "Gracias por ayudar a Zoë"),
-        ("fr", " Oui.", "Merci d'aider Zoë"),
-        ("de", "ja", "Danke, dass Sie Zoë helfen"),
+        ("es", "sí!", "Gracias por ayudar a Zoe"),
+        ("fr", " Oui.", "Merci d'aider Zoe"),
+        ("de", "ja", "Danke, dass Sie Zoe helfen"),
         ("pt", "sim", "Obrigado por ajudar Zoë"),
         ("hi", "हाँ", "Zoë की मदद करने के लिए धन्यवाद"),
     ],
@@ -120,7 +120,7 @@ def test_replying_stop_withdraws_consent(alert: Alert, text: str, kind: dict) ->
 
 def test_pressing_1_acknowledges_the_alert(alert: Alert) -> None:
     answer = alert.press("1")
-    assert twiml_text(answer, "Say").startswith("Danke, dass Sie Zoë helfen")
+    assert twiml_text(answer, "Say").startswith("Danke, dass Sie Zoe helfen")
     assert 'language="de-DE"' in answer.text
     assert alert.state() == "acknowledged"
     assert twiml_text(alert.press("1"), "Say") == twiml_text(answer, "Say")

@@ -42,7 +42,7 @@ class Writer:
 
 def sos_on_an_overdue_walk(walker: Walker) -> Iterator[None]:
     """Leave something to do for nearly every writer: a tier, an alarm and a call are all due."""
-    walker.miss_check_in(grace_s=25)
+    walker.miss_check_in(grace_s=60)
     walker.sos()
     yield
 

@@ -220,6 +220,8 @@ class ToldAlert(TypedDict):
     contact_messages: list[ContactMessage]
     can_reopen: bool
     silent: bool
+    advice: Literal["call", "read_first", "do_not_call"] | None
+    has_new_words: bool
     battery_pct: float | None
     walk: Walk | None
     first_walk: FirstWalk | None
