@@ -55,8 +55,9 @@ def backup(
     """Make a backup: a full one once a week, otherwise an incremental one.
 
     The platform keeps running. Afterwards, backups that are not needed to restore the last
-    SAFEROUTE_BACKUP_DAYS days are deleted, and all others are verified. The command does nothing on
-    a standby's host, so it is safe to schedule it on every database host.
+    SAFEROUTE_BACKUP_DAYS days are deleted, and all others are verified. Backups that are dated in
+    the future are deleted too, but only if an older full backup remains. The command does nothing
+    on a standby's host, so it is safe to schedule it on every database host.
     """
     if context.invoked_subcommand:
         return
@@ -253,8 +254,7 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
 def _run(repository: Repository, *, full: bool) -> None:
     known, archive = repository.backups(), timelines.read(repository)
     ahead = future.among(known)
-    if ahead and not (full or future.are_dispensable(known)):
-        raise OperatorError(f"Every backup is dated in the future. {future.ADVICE}.")
+    future.protect(known)
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
     is_in_doubt = _is_newest_damaged(known, archive) or backup_health.calls_for_full(archive)

@@ -9,10 +9,11 @@ from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+import typer
+
 from ops.database.backups.pgbackrest import STANZA, Backup, Repository
 from ops.shared.errors import OperatorError
 
-ADVICE = "Check this machine's clock. If it is right, run `saferoute backup --full`"
 SKEW = timedelta(minutes=1)
 """The clocks of a cluster's hosts may differ by this much."""
 _ASIDE = "aside."
@@ -33,6 +34,25 @@ def are_dispensable(backups: Sequence[Backup]) -> bool:
     return any(each.kind == "full" and each not in ahead for each in backups)
 
 
+def advice(backups: Sequence[Backup]) -> str:
+    """Return what an operator can do about the future backups among these."""
+    if are_dispensable(backups):
+        return "Check this machine's clock. If it is right, run `saferoute backup --full`"
+    return (
+        "This machine's clock is probably behind, so correct it. If it is right, move all files "
+        "of the backup repository elsewhere, and then run `saferoute backup`"
+    )
+
+
+def protect(backups: Sequence[Backup]) -> None:
+    """Raise OperatorError if a new backup would have to replace the only ones that exist."""
+    if among(backups) and not are_dispensable(backups):
+        raise OperatorError(
+            "Every full backup is dated in the future, so none was made or deleted. "
+            f"{advice(backups)}."
+        )
+
+
 @contextmanager
 def replaced(repository: Repository, backups: Sequence[Backup]) -> Iterator[None]:
     """Take the future backups out of the repository, while the block makes a full one.
@@ -41,13 +61,9 @@ def replaced(repository: Repository, backups: Sequence[Backup]) -> Iterator[None
     """
     paths = [path for each in among(backups) for path in _paths(repository, each)]
     if repository.folder is None:
-        if paths and not are_dispensable(backups):
-            raise OperatorError(
-                "Every backup is dated in the future, and a remote repository cannot keep them "
-                "until a new one is complete. Check the clock, or send backups to an empty path."
-            )
         for path in paths:
             repository.run("repo-rm", "--recurse", path)
+        _report_deleted(backups)
         yield
         return
     files = [file for path in paths if (file := repository.folder / path).exists()]
@@ -65,6 +81,12 @@ def replaced(repository: Repository, backups: Sequence[Backup]) -> Iterator[None
         shutil.rmtree(folder)
     for file in home.glob(f"backup.history/*/{_ASIDE}*"):
         file.unlink()
+    _report_deleted(backups)
+
+
+def _report_deleted(backups: Sequence[Backup]) -> None:
+    for each in among(backups):
+        typer.echo(f"The backup {each.label} was dated in the future, and has been deleted.")
 
 
 def _paths(repository: Repository, backup: Backup) -> list[str]:

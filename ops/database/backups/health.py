@@ -160,7 +160,7 @@ def _check_newest(
     reasons = []
     if now - newest.ended > _TOO_OLD:
         reasons.append(f"The newest backup is {_days(now - newest.ended)} old")
-    if failure := notes.failure():
+    if (failure := notes.failure()) and not future.among(archive.backups):
         reasons.append(f"The last attempt to back up failed ({failure})")
     try:
         base, followed, _ = archive.way_to(max(now, newest.ended))
@@ -205,7 +205,8 @@ def _check_verification(found: Health, archive: timelines.Archive) -> None:
             f"The verification has found damage in {damage.listed(new)}. Check the backups' disk, "
             "and run `saferoute backup --full`.",
         )
-    found.needs_verification = is_unread(archive)
+    # `_check_dates` has the advice for backups from the future.
+    found.needs_verification = is_unread(archive) and not future.among(archive.backups)
     if found.needs_verification:
         found.add_problem(
             "red", "The nightly verification of the backups is overdue. Run `saferoute backup`."
@@ -215,7 +216,7 @@ def _check_verification(found: Health, archive: timelines.Archive) -> None:
 
 def _check_dates(found: Health, backups: Sequence[Backup]) -> None:
     if ahead := future.among(backups):
-        text = f"The backup {ahead[-1].label} is dated in the future. {future.ADVICE}."
+        text = f"The backup {ahead[-1].label} is dated in the future. {future.advice(backups)}."
         found.add_problem("red", text)
         found.needs_backup, found.needs_verification = future.are_dispensable(backups), False
 

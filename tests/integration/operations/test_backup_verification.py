@@ -1,6 +1,7 @@
 """The nightly backup reads every file, and survives a wrong clock and any size of WAL file."""
 
 import json
+import shutil
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -9,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ops.database.backups import command as backup
-from ops.database.backups import recovery
+from ops.database.backups import future, recovery
 from ops.database.backups.pgbackrest import Repository
 from ops.servers import postgres
 from tests.support.archived import Archived, archiving_primary
@@ -80,9 +81,26 @@ def test_a_leap_expires_no_backup_and_its_own_makes_way_afterwards(archived, run
 
     health = run("health")
     assert (health.returncode, "dated in the future" in health.stdout) == (1, True)
-    assert ", full: " in run("--due").stdout
+    ahead, said = labels(archived)[-1], run("--due").stdout
+    assert (", full: " in said, f"{ahead} was dated in the future" in said) == (True, True)
     assert labels(archived)[:-1] == before
     assert (run("health").returncode, run("--full").returncode) == (0, 0)
+
+
+def test_a_clock_that_is_behind_costs_no_backup(archived, run, monkeypatch, tmp_path) -> None:
+    before = labels(archived)
+    with monkeypatch.context() as patch:
+        patch.setattr(future, "SKEW", timedelta(days=-400))
+        refused, health = run("--full"), run("health")
+        assert (refused.returncode, "clock is probably behind" in refused.stderr) == (2, True)
+        assert (health.returncode, "clock is probably behind" in health.stdout) == (1, True)
+        assert "overdue" not in health.stdout
+        assert "Run `saferoute backup`" not in health.stdout
+    assert labels(archived) == before
+
+    for entry in archived.repository.folder.iterdir():
+        shutil.move(entry, tmp_path)
+    assert (run().returncode, run("health").returncode) == (0, 0)
 
 
 def test_wal_files_of_another_size_leave_no_gap_where_their_names_wrap(archived, run) -> None:
