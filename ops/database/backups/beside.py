@@ -3,7 +3,7 @@
 import json
 import shutil
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from psycopg.conninfo import make_conninfo
@@ -45,6 +45,8 @@ class Copy:
 
     server: Server
     moment: str
+    lacks_wal: bool = False
+    """Whether the replay has ended at an unreadable WAL file. Only `start` knows that."""
 
     @property
     def runs(self) -> bool:
@@ -134,15 +136,15 @@ def start(repository: Repository, way: Way) -> Copy:
             with step(f"Restoring {way.backup.label}"):
                 recovery.fetch(repository, copy.server, way)
             with step("Replaying the WAL up to the requested time"):
-                _recover(copy.server, way)
+                is_whole = _recover(copy.server, way)
         except BaseException:
             copy.remove()
             raise
-    return copy
+    return replace(copy, lacks_wal=not is_whole)
 
 
-def _recover(server: Server, way: Way) -> None:
-    """Replay the WAL with settings of its own, and open the copy."""
+def _recover(server: Server, way: Way) -> bool:
+    """Replay the WAL with settings of its own, and open the copy. Return whether all was read."""
     automatic = server.data / "postgresql.auto.conf"
     lines = automatic.read_text().splitlines(keepends=True)
     target = "".join(line for line in lines if line.startswith(recovery.SETTINGS))
@@ -155,10 +157,13 @@ def _recover(server: Server, way: Way) -> None:
         postgres.run(
             "pg_ctl", "-D", server.data, "-l", server.log, "start", env=ENVIRONMENT_OPTIONS
         )
-    recovery.wait_until_recovered(server, way, server.log.read_text, lambda: _is_running(server))
+    is_whole = recovery.wait_until_recovered(
+        server, way, server.log.read_text, lambda: _is_running(server)
+    )
     private.write(automatic, "", "postgres")
     _reopen(server)
     server.adopt()
+    return is_whole
 
 
 def _reopen(server: Server) -> None:

@@ -208,9 +208,10 @@ def move(fetched: Server, server: Server) -> None:
 
 def wait_until_recovered(
     server: Server, way: Way, said: Callable[[], str], runs: Callable[[], bool]
-) -> None:
+) -> bool:
     """Wait until the server has finished recovery. `said` returns the text of its log.
 
+    Return False, after a warning, if the replay has ended before WAL that it was meant to reach.
     Raise OperatorError if the server fails, stops, or gets no further WAL file for a long time.
     """
     files, moved_at = 0, time.monotonic()
@@ -236,6 +237,8 @@ def wait_until_recovered(
                 f"later data are MISSING. {_VERIFY}.",
                 err=True,
             )
+            return False
+    return True
 
 
 def finish(server: Server, todays: passwords.Passwords | None) -> str | None:

@@ -57,7 +57,15 @@ def rehearse(choices: Choices) -> None:
                 [(accounts, alerts, walks)] = connection.execute(_CONTENTS)
         finally:
             copy.remove()
-    until = timelines.shown(way.gap.until if way.gap else way.archived_until or way.backup.ended)
+    if way.gap or copy.lacks_wal:
+        typer.echo(
+            "The rehearsal FAILED, because the restore does not reach the latest data. On the "
+            "server, run `saferoute backup verify` and `saferoute backup --full`. Nobody was told, "
+            "and the restored data are deleted again.",
+            err=True,
+        )
+        raise typer.Exit(1)
+    until = timelines.shown(way.archived_until or way.backup.ended)
     typer.echo(
         f"The restore works, and reaches {until}. Accounts: {accounts:,}. Open alerts: {alerts:,}. "
         f"Watched walks: {walks:,}. Nobody was told, and the restored data are deleted again."

@@ -18,7 +18,7 @@ from ops.database.backups import command as backup
 from ops.deployment.checklist import capacity
 from ops.shared.errors import OperatorError
 from tests.support.archived import Archived, archiving_primary
-from tests.support.command import saferoute_here
+from tests.support.command import saferoute, saferoute_here
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 from worker.jobs import maintenance
@@ -114,6 +114,24 @@ def damage(archived: Archived, pattern: str, share: float = 0.5) -> bytes:
     whole = file.read_bytes()
     file.write_bytes(whole[: int(len(whole) * share)])
     return whole
+
+
+def test_a_rehearsal_fails_at_a_damaged_wal_file(archived: Archived, run, tmp_path) -> None:
+    lines = [
+        f"{name}={value}" for name, value in os.environ.items() if name.startswith("SAFEROUTE_")
+    ]
+    old = tmp_path / "old.env"
+    lines += [f"SAFEROUTE_BACKUP_TO={archived.repository.folder}", "SAFEROUTE_OWNER_PASSWORD=owner"]
+    old.write_text("\n".join(lines))
+    rehearse = partial(saferoute, "stack", "up", "--from-backup", old, "--rehearse")
+    segment = write(archived, "rehearsed")
+    done = rehearse()
+    assert (done.returncode, "The restore works" in done.stdout) == (0, True), done.stderr
+    (file,) = archived.repository.folder.glob(f"archive/**/{segment}*")
+    whole = damage(archived, f"archive/**/{segment}*")
+    done = rehearse()
+    file.write_bytes(whole)
+    assert (done.returncode, "FAILED" in done.stderr, "works" in done.stdout) == (1, True, False)
 
 
 def test_a_damaged_wal_file_is_a_gap(archived: Archived, run) -> None:
