@@ -50,6 +50,10 @@ _STALLED_S = 900.0
 _CLOCKS_DIFFER = timedelta(seconds=5)
 """The repository has its own clock, and cuts the times of its files to whole seconds."""
 _DONE = re.compile(r"redo done at ([0-9A-F/]+)")
+_STOPPED = re.compile(r"recovery stopping before \w+ of transaction \d+, time (.+)")
+_LAST_COMMIT = re.compile(r"last completed transaction was at log time (.+)")
+_LONGEST_PAUSE = timedelta(minutes=10)
+"""The workers commit every few seconds, so a longer pause is an outage or a leap of the clock."""
 _FATAL = re.compile(r"\[\d+\] FATAL: +(.*)")
 """Matches a fatal error of the server itself, but not of a client session, whose log lines have a
 user name before FATAL.
@@ -238,7 +242,25 @@ def wait_until_recovered(
                 err=True,
             )
             return False
+    if way.moment and (warning := _early_stop(said(), way.moment)):
+        typer.echo(f"Warning: {warning}", err=True)
     return True
+
+
+def _early_stop(log: str, moment: datetime) -> str | None:
+    """Return a warning if the commit that has ended the replay is dated long after `moment`."""
+    if not (stopped := _STOPPED.search(log)):
+        return None
+    stop = datetime.fromisoformat(stopped[1])
+    if stop - moment <= _LONGEST_PAUSE:
+        return None
+    last = _LAST_COMMIT.search(log)
+    reached = timelines.shown(datetime.fromisoformat(last[1])) if last else "the end of the backup"
+    return (
+        f"The data reach only {reached}, because the next commit is dated {timelines.shown(stop)}. "
+        "That is harmless if the platform was off in between. If the clock had leapt ahead, all "
+        "data since the leap are MISSING, and `--to latest` restores them."
+    )
 
 
 def finish(server: Server, todays: passwords.Passwords | None) -> str | None:
