@@ -200,6 +200,11 @@ def up(
         _progress.print("This is no rehearsal: the contacts of open alerts will be told.")
         archiving.configure(profile.servers, profile.primary.server, profile.destination)
         recovery.restore(profile, find_way(pgbackrest.open_repository(), None))
+    elif from_backup:
+        _progress.print(
+            "Nothing was restored, because this server already has data. To take them back to an "
+            "earlier time, use `saferoute restore`."
+        )
     stack_summary.show(profile, _start(profile, wish, restart))
 
 
