@@ -120,7 +120,7 @@ def test_replying_stop_withdraws_consent(alert: Alert, text: str, kind: dict) ->
 
 def test_pressing_1_acknowledges_the_alert(alert: Alert) -> None:
     answer = alert.press("1")
-    assert twiml_text(answer, "Say").startswith("Danke, dass Sie Zoe helfen")
+    assert twiml_text(answer, "Say").startswith("Danke, dass Sie Zoë helfen")
     assert 'language="de-DE"' in answer.text
     assert alert.state() == "acknowledged"
     assert twiml_text(alert.press("1"), "Say") == twiml_text(answer, "Say")

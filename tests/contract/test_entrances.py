@@ -172,9 +172,7 @@ def test_a_trackers_sos_counts_in_a_message_that_cannot_be_read(client, walker, 
     assert walker.is_helped()
 
 
-@pytest.mark.parametrize(
-    "message", ['{"device_id": "KEY", "alarm": "sos", "', "id=KEY&alarm=sos"]
-)
+@pytest.mark.parametrize("message", ['{"device_id": "KEY", "alarm": "sos", "', "id=KEY&alarm=sos"])
 def test_a_trackers_sos_counts_in_utf_16(client, walker, message):
     key = walker.call("add_tracker", tracker_id=str(uuid.uuid4()), name="Phone")["key"]
     client.post("/track", content=message.replace("KEY", key).encode("utf-16"))

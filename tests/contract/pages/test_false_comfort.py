@@ -66,7 +66,7 @@ async def test_the_advice_to_call_her_yields_to_her_words(town: Town, phone: Pho
     town.call("raise_sos", phone.walker, message="DONT RING he will hear it")
     await phone.page.goto(town.one(ALARM_LINK, number))
     await phone.page.get_by_role("button", name="I’ll help").click()
-    await expect(phone.page.locator("#next")).to_contain_text("unless their message warns")
+    await expect(phone.page.locator("#next")).to_contain_text("Read their message before")
     await phone.check("advice-after-her-words")
 
 

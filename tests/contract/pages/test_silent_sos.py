@@ -88,7 +88,7 @@ async def test_a_long_press_raises_it_and_the_phone_stays_silent(town: Town, pho
     await expect(page.locator(DIALOG)).to_have_count(0)
     await assert_followed(town, phone, 38.9011)
     await page.goto(link)
-    await expect(page.locator("#next")).to_contain_text("may be hiding")
+    await expect(page.locator("#next")).to_contain_text("Do NOT call")
 
 
 async def test_a_late_position_and_the_red_button_keep_it_silent(town: Town, phone: Phone) -> None:
