@@ -31,7 +31,8 @@ begin
 
     -- He may ring her next, whatever he has written.
     v_answer := jsonb_strip_nulls(jsonb_build_object('advice', case
-        when p_question.state = 'waiting' or v_result is not null or v_is_shown or ops.may_reopen(v_alert, p_question.contact_id)
+        when p_question.state = 'waiting' or v_result is not null or v_is_shown
+            or ops.may_reopen(v_alert, p_question.contact_id)
             then core.advice_sentence(ops.contact_advice(v_alert, p_question.contact_id), p_means, false)
     end));
     if v_result is not null then

@@ -31,7 +31,8 @@ begin
         order by b.start, sum(length(p.piece)) filter (where f.at is not null) desc
         limit 1;
         exit when not found;
-        p_text := left(p_text, v_ours.start - 1) || '…' || regexp_replace(substr(p_text, v_ours.stop), '^[.?\u0964]', '');
+        p_text := left(p_text, v_ours.start - 1) || '…'
+            || regexp_replace(substr(p_text, v_ours.stop), '^[.?\u0964]', '');
         p_text := regexp_replace(p_text, '["“„«‘][\s\u00a0\u202f]*…[\s\u00a0\u202f]*["“”»’]', '“…”');
     end loop;
     return p_text;

@@ -10,8 +10,8 @@ begin
     return (
         with written as (
             select
-                (e.content ->> 'contact_id')::uuid as contact_id,
-                coalesce(e.content ->> 'message', e.content ->> 'text') as words,
+                c.contact_id,
+                coalesce(c.message, c.text) as words,
                 max(e.number) as number,
                 min(least((e.content ->> 'pressed_at')::timestamptz, e.at)) as written_at,
                 bool_or(case
@@ -19,12 +19,13 @@ begin
                     else p_delivery.first_news = 1 or (e.content ->> 'news')::integer >= p_delivery.first_news
                 end) is true as is_new
             from core.alert_events as e
+            cross join jsonb_to_record(e.content) as c (contact_id uuid, message text, text text)
             where e.alert_id = p_alert.alert_id and case
                 when v_tells_words then e.content ? 'is_news'
-                    and coalesce(e.content ->> 'contact_id' <> p_delivery.contact_id::text, e.at > p_alert.ended_at)
-                else e.content ->> 'message' is not null
+                    and coalesce(c.contact_id <> p_delivery.contact_id, e.at > p_alert.ended_at)
+                else c.message is not null
             end
-            group by 1, 2
+            group by c.contact_id, coalesce(c.message, c.text)
         )
 
         select jsonb_agg(jsonb_build_object(

@@ -30,7 +30,9 @@ begin
     elsif v_clock.uploads > 0 and v_lag - v_clock.lag between -v_jitter and v_jitter then
         v_clock.uploads := v_clock.uploads + 1;
         -- Over a slow link, a queue can leave at nearly its own pace. Any drift must therefore be watched for longer.
-        v_steady_for := case when v_lag - v_clock.lag between '-1 second' and '1 second' then '20 seconds' else '1 minute' end;
+        v_steady_for := case
+            when v_lag - v_clock.lag between '-1 second' and '1 second' then '20 seconds' else '1 minute'
+        end;
         if v_clock.uploads >= v_steady_uploads and p_now - v_clock.steady_since >= v_steady_for then
             v_clock.correction := least(v_lag, v_clock.lag);
         end if;

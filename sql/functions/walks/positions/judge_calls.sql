@@ -26,7 +26,9 @@ begin
             p.speed_mps,
             p.accuracy_m,
             p.battery_pct,
-            k.correction is not null or core.is_clock_in_doubt(p.recorded_at, now(), j.queued) as is_doubted,
+            -- A queue arrives in many uploads a second, and one look at its clock tells as much as all.
+            coalesce(k.heard_at < now() - interval '4 seconds', core.is_clock_in_doubt(p.recorded_at, now(), j.queued))
+                as is_doubted,
             l.geom as live_geom,
             l.recorded_at as live_at,
             l.accuracy_m as live_accuracy_m,
@@ -59,7 +61,7 @@ begin
             offset 0
         ) as l on true
         left join lateral (
-            select i.correction from core.phone_clocks as i where i.source_id = c.journey_id offset 0
+            select i.correction, i.heard_at from core.phone_clocks as i where i.source_id = c.journey_id offset 0
         ) as k on true
         cross join lateral core.read_points(c.points) as p
         -- core.record_points adds the positions of a walker with an open alert to that alert.
