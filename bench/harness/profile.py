@@ -20,6 +20,7 @@ def local_profile(settings: Mapping[str, str] | None = None) -> Iterator[dict[st
             "SAFEROUTE_ENV_FILE": str(folder / "state" / "saferoute.env"),
             "SAFEROUTE_DATABASE_HOSTS": f"{at(free_port())},{at(free_port())}",
             "SAFEROUTE_ANALYST_ADDRESS": at(free_port()),
+            "SAFEROUTE_AI_URL": f"http://{at(free_port())}",
             "SAFEROUTE_REDIS_HOSTS": ",".join(map(at, _redis_ports())),
             **(settings or {}),
         }

@@ -8,21 +8,20 @@ from pathlib import Path
 from statistics import median
 
 import httpx
+import jwt
 import psycopg
 from dotenv import dotenv_values
 
 from bench.harness.figures import median_round, seconds_of
 from bench.harness.postgres import one
 from bench.harness.processes import exact_cpu_seconds
-from bench.harness.profile import local_profile
-from bench.harness.servers import SECRET, access_token
+from bench.harness.profile import local_profile, process_ports
 from bench.inputs import worst
 from bench.report import Result, write_result
 from ops.servers.waiting import wait
 from tests.fixtures.twilio import TOKEN
 
 ROUNDS = 3
-URL = "https://walks.example"
 CONTACT = "+442079460123"
 _PRESSES_EVERY_S = 0.2
 """Five presses a second is the most that nginx sends to the lane for one person."""
@@ -37,10 +36,10 @@ _LINK = "select core.make_alert_link(d) from core.alert_deliveries as d where se
 class Scene:
     """A walker with an open SOS that her contact has been sent, and a stranger."""
 
-    def __init__(self, client: httpx.Client, db: psycopg.Connection) -> None:
+    def __init__(self, client: httpx.Client, db: psycopg.Connection, secret: str) -> None:
         self._client, self._db = client, db
         walker = uuid.uuid4()
-        self._walker, stranger = (_bearer(each) for each in (walker, uuid.uuid4()))
+        self._walker, stranger = (_bearer(each, secret) for each in (walker, uuid.uuid4()))
         db.execute(_ADD_CONTACT, [walker, CONTACT])
         self.press(message=worst.text("prose", 1000))
         query = f"{_LINK} and user_id = '{walker}' limit 1".encode()
@@ -48,7 +47,7 @@ class Scene:
         link = one(db, query.decode()).partition("#")[2]
         tracker = {"tracker_id": str(uuid.uuid4()), "name": "Phone"}
         key = client.post("/rpc/add_tracker", json=tracker, headers=stranger).json()["key"]
-        self.requests = worst.requests(URL, CONTACT, link, stranger, key)
+        self.requests = worst.requests(str(client.base_url), CONTACT, link, stranger, key)
 
     def press(self, **arguments: str) -> None:
         """Press SOS."""
@@ -75,8 +74,9 @@ class Scene:
             return exact_cpu_seconds(self._db.info.backend_pid) - before
 
 
-def _bearer(person: uuid.UUID) -> dict[str, str]:
-    return {"authorization": f"Bearer {access_token(str(person))}"}
+def _bearer(person: uuid.UUID, secret: str) -> dict[str, str]:
+    claims = {"role": "authenticated", "sub": str(person), "exp": time.time() + 3600}
+    return {"authorization": f"Bearer {jwt.encode(claims, secret)}"}
 
 
 def replies(scene: Scene) -> Iterator[Result]:
@@ -104,18 +104,19 @@ def waits(scene: Scene) -> Iterator[Result]:
 
 def main() -> None:
     """Run both measurements on a private local profile."""
-    twilio = {"SAFEROUTE_TWILIO_AUTH_TOKEN": TOKEN, "SAFEROUTE_PUBLIC_URL": URL}
-    with local_profile(twilio | {"SAFEROUTE_JWT_SECRET": SECRET}) as environment:
+    settings = process_ports()
+    gateway = f"http://127.0.0.1:{settings['SAFEROUTE_GATEWAY_PORT']}"
+    settings |= {"SAFEROUTE_PUBLIC_URL": gateway, "SAFEROUTE_TWILIO_AUTH_TOKEN": TOKEN}
+    with local_profile(settings) as environment:
         known = dotenv_values(environment["SAFEROUTE_ENV_FILE"])
         primary = environment["SAFEROUTE_DATABASE_HOSTS"].partition(",")[0]
         owner = f"saferoute_owner:{known['SAFEROUTE_OWNER_PASSWORD']}"
-        gateway = f"http://127.0.0.1:{environment['SAFEROUTE_GATEWAY_PORT']}"
         with (
             psycopg.connect(f"postgresql://{owner}@{primary}/saferoute", autocommit=True) as db,
             httpx.Client(base_url=gateway, timeout=60) as client,
         ):
             db.execute("set jit = off")
-            scene = Scene(client, db)
+            scene = Scene(client, db, known["SAFEROUTE_JWT_SECRET"] or "")
             results = [*replies(scene), *waits(scene)]
     write_result(Path(__file__).parent, "An SOS beside the worst input", results)
 

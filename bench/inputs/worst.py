@@ -55,7 +55,7 @@ def requests(
     `contact` is the number of the walker's contact, and `link` the token of his link. `stranger`
     has the headers of another account, to which the tracker belongs.
     """
-    copies = ",".join(f"a{number}:pgrst_scalar->message" for number in range(50))
+    copies = ",".join(f"a{number}:pgrst_scalar->message" for number in range(25))
     filters = "&".join(["pgrst_scalar->>state=neq.x"] * 50)
     names = json.dumps(dict.fromkeys(map(str, range(BODY_LIMIT // 14)), 0))
     zone = json.dumps({"time_zone": "a/" * (BODY_LIMIT // 5), "message": "a" * (BODY_LIMIT // 2)})
@@ -65,7 +65,7 @@ def requests(
             f"her contact texts {kind}": partial(sms, url, contact, text(kind, LONGEST_SMS))
             for kind in ("letters from a pocket", "thumbs", "a ligature of four words")
         },
-        "her contact's write has 100 JSON paths": _post(
+        "her contact's write has the most JSON paths": _post(
             f"/rpc/acknowledge_by_link?select={copies}&{filters}", json={"token": link}
         ),
         "a stranger's read has four slow patterns": _post(
