@@ -80,7 +80,8 @@ function endedByText(alert) {
   }
   // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
   var isYou = alert.closed_by_you && !alert.ended_by_name;
-  return isYou ? words.ended_by_you : fill(words.ended_by, { who: alert.ended_by_name || words.a_contact });
+  var text = hasWrittenSince(alert) ? words.said_safe : words.ended_by;
+  return isYou ? words.ended_by_you : fill(text, { who: alert.ended_by_name || words.a_contact, name: alert.from_name });
 }
 
 function showBanner(alert) {
@@ -248,7 +249,7 @@ function advice(alert) {
     return (alert.advice === "do_not_call" ? words.hiding + " " : "") + words.open_other_alarm;
   }
   if (isOver && !isUnconfirmed(alert)) {
-    return "";
+    return alert.advice === "do_not_call" ? words.hiding : "";
   }
   var call = isOver && !hasWrittenSince(alert) ? words.unconfirmed : "";
   var isDue = isOver || alert.acknowledged_by_you || !alert.from_phone;

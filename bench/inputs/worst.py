@@ -55,8 +55,7 @@ def requests(
     `contact` is the number of the walker's contact, and `link` the token of his link. `stranger`
     has the headers of another account, to which the tracker belongs.
     """
-    copies = ",".join(f"a{number}:pgrst_scalar->message" for number in range(25))
-    filters = "&".join(["pgrst_scalar->>state=neq.x"] * 50)
+    filters = "&".join(["pgrst_scalar->>state=neq.x"] * 100)
     names = json.dumps(dict.fromkeys(map(str, range(BODY_LIMIT // 14)), 0))
     zone = json.dumps({"time_zone": "a/" * (BODY_LIMIT // 5), "message": "a" * (BODY_LIMIT // 2)})
     searches = [("pgrst_scalar->>street", f"imatch.{_SLOW_PATTERN}{n}") for n in range(4)]
@@ -66,7 +65,7 @@ def requests(
             for kind in ("letters from a pocket", "thumbs", "a ligature of four words")
         },
         "her contact's write has the most JSON paths": _post(
-            f"/rpc/acknowledge_by_link?select={copies}&{filters}", json={"token": link}
+            f"/rpc/acknowledge_by_link?{filters}", json={"token": link}
         ),
         "a stranger's read has four slow patterns": _post(
             "/rpc/risk_at", params=searches, json={"lon": -1.98, "lat": 51.22}

@@ -288,3 +288,60 @@ def test_only_her_code_takes_a_contacts_right_to_reopen(server, code):
     family.ana.rpc("remove_contact", contact_id=bea["contact_id"], code=code)
     family.text(family.bea, "NOT SAFE")
     assert bool(family.ana.rpc("alert_status", alert_id=alert)["ended_at"]) == bool(code)
+
+
+@pytest.mark.parametrize("call", ["raise_sos", "end_all_alerts"])
+def test_a_later_alert_reaches_the_contacts_who_were_removed_without_her_code(server, call):
+    family = Family(server, code=True)
+    family.sos()
+    close(family)
+    for contact in family.ana.rpc("my_contacts"):
+        family.ana.rpc("remove_contact", contact_id=contact["contact_id"])
+    family.ana.rpc(call, **({} if call == "raise_sos" else {"code": DURESS_CODE}))
+    assert {m.to for m in family.wait(1) if m.template in ("alert_sos", "duress")} == {"Bea", "Mum"}
+
+
+def test_the_words_of_a_closed_sos_still_hold_when_she_is_overdue(family):
+    family.oversleep(1)
+    family.ana.rpc("raise_sos", message="dont ring he will hear it")
+    family.wait(0.2)
+    close(family)
+    messages = family.wait(12)
+    assert not read_by("Ana", messages, "voice")
+    [alarm] = (m.text for m in messages if (m.to, m.channel) == ("Bea", "sms"))
+    assert "has not arrived on time. Read their message" in alarm
+    assert "dont ring" in alarm
+
+
+def test_not_safe_reopens_whatever_follows_and_the_others_read_why(family):
+    family.sos()
+    close(family)
+    assert "everybody again" in family.text(family.bea, "NOT SAFE she is lying behind Tesco")
+    assert 'Bea wrote: "NOT SAFE she is lying behind Tesco"' in read_by("Mum", family.wait(1))
+
+
+def test_thanks_do_not_crowd_out_her_words(family):
+    family.sos()
+    family.page(family.mum, "resolve_by_link")
+    family.wait(0.1)
+    family.text(family.ana, "he is still at my door")
+    for text in "Thanks Mum", "Phew", "night all", "Cheers mate", "see you":
+        family.text(family.bea, text)
+    assert 'Ana wrote: "he is still at my door"' in read_by("Mum", family.wait(2))
+
+
+def test_a_contacts_all_clear_still_warns_against_ringing_a_walker_who_was_hiding(family):
+    family.sos(silent=True)
+    family.page(family.mum, "resolve_by_link")
+    assert "is safe. Do NOT call Ana" in read_by("Bea", family.wait(1))
+
+
+def test_a_closed_alert_is_quiet_beside_a_hidden_one(server):
+    family = Family(server, code=True)
+    family.sos()
+    close(family)
+    family.text(family.ana, DURESS_CODE)
+    family.text(family.ana, "he took my keys")
+    texts = read_by("Bea", family.wait(3))
+    assert "he took my keys" in texts
+    assert "was closed" not in texts

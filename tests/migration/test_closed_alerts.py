@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.migration.test_questions import migrate
+from common.system.paths import REPOSITORY
 
 AS_STORED_BEFORE = """update core.alerts set
     state = 'resolved', ended_by_role = %s, provisional_until = null,
@@ -22,5 +22,5 @@ AS_STORED_BEFORE = """update core.alerts set
 def test_an_end_stays_provisional_for_as_long_as_it_would_have(db, by, ended, wrote, stage):
     db.execute("select tests.sign_up_zoe(); select tests.zoe(); select api.raise_sos(); reset role")
     db.execute(AS_STORED_BEFORE, [by, ended, wrote])
-    migrate(db, "0113_alerts_closed_by_contacts.sql")
+    db.execute((REPOSITORY / "migrations/0113_alerts_closed_by_contacts.sql").read_bytes())
     assert db.execute("select core.alert_stage(a) from core.alerts as a").fetchall() == [(stage,)]

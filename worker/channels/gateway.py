@@ -6,8 +6,8 @@ import math
 import re
 from typing import Any
 
-from common.gsm import is_gsm
 from common.providers.gateways import Gateway, filled, matches, placeholders_in, values_at
+from common.providers.gsm import is_gsm
 from worker.channels import HURRIED_S, Message, Sent
 from worker.channels.sms import valid_s
 from worker.outside.breakers import Service, turn

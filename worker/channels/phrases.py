@@ -6,8 +6,9 @@ from datetime import UTC, datetime, tzinfo
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from common import gsm, languages
+from common import languages
 from common.languages import Texts
+from common.providers import gsm
 
 _WORDS = languages.read("language")
 

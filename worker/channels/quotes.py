@@ -6,6 +6,7 @@ LENGTH = 100
 """A message quotes about this many characters, of all its texts together."""
 _SHORTEST = 20
 _QUOTATION_MARK = re.compile(r'["\u00ab\u00bb\u2018-\u201f\u2033\uff02]')
+_EMOJI = re.compile("[\u200d\u2600-\u27bf\ufe0f\U0001f000-\U0001faff]")
 # Half a link, a coordinate or a phone number would lead somewhere else.
 _WHOLE = re.compile(r"\S*\w[./]+\w\S*[a-z]\S*|[-+]?\d(?:[-+\d.,;/ '°\u2032NSEW]*[\dNSEW])?\S?")
 
@@ -32,3 +33,14 @@ def share_of(lengths: list[int], total: int) -> int:
             break
         total -= length
     return max(share, _SHORTEST)
+
+
+def without_emoji(words: str) -> str:
+    """Drop the pictures, for which a whole SMS needs Unicode, unless they are all that there is."""
+    plain = _EMOJI.sub("", words)
+    return plain if says_something(plain) else words
+
+
+def says_something(words: str) -> bool:
+    """Return whether anything is left beside the marks of what was cut or hidden."""
+    return bool(words.strip(" ./'*\u2026"))

@@ -1,6 +1,6 @@
 """Counts the parts (segments) of an SMS. Twilio limits throughput and bills per part."""
 
-from common.gsm import EXTENSION, is_gsm
+from common.providers.gsm import EXTENSION, is_gsm
 
 
 def parts_of(text: str) -> int:

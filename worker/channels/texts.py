@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from itertools import groupby
 from typing import Any
 
-from common import gsm
+from common.providers import gsm
 from worker.channels import phrases, quotes
 from worker.channels.sms_parts import parts_of
 
@@ -72,9 +72,12 @@ def message(
 
 
 def _sms(template: str, parameters: Mapping[str, Any], language: str) -> str:
-    """Render an SMS in few parts. If it would have too many, it quotes less."""
-    for quoted in (quotes.LENGTH, 70, 40):
-        text = rendered(template, shown(parameters, language, quoted=quoted))
+    """Render an SMS in few parts. If it would have too many, it quotes no emoji, and then less."""
+    texts = parameters.get("quoted_texts") or []
+    plain = [each | {"words": quotes.without_emoji(each["words"])} for each in texts]
+    for given, quoted in (texts, quotes.LENGTH), (plain, quotes.LENGTH), (plain, 70), (plain, 40):
+        values = shown({**parameters, "quoted_texts": given}, language, quoted=quoted)
+        text = rendered(template, values)
         text = gsm.simplified(text, language)
         if parts_of(text) <= _most_parts(text, language):
             break
@@ -93,8 +96,9 @@ def _quotations(parameters: Mapping[str, Any], language: str, length: int) -> It
     for author, run in groupby(texts, lambda each: each.get("author")):
         own = list(run)
         words = " / ".join(quotes.shortened(each["words"], share) for each in own)
-        name = author and quotes.shortened(_line(author), 60)
-        yield phrases.quotation(name, words, own[-1].get("at"), parameters, language)
+        if quotes.says_something(words):
+            name = author and quotes.shortened(_line(author), 60)
+            yield phrases.quotation(name, words, own[-1].get("at"), parameters, language)
 
 
 def _line(text: str) -> str:

@@ -14,8 +14,7 @@ from uuid import uuid4
 
 import psycopg
 
-from common import gsm
-from common.providers import replies
+from common.providers import gsm, replies
 from common.settings import settings
 from worker.app import app
 from worker.channels import Message

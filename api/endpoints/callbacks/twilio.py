@@ -20,8 +20,7 @@ from starlette.routing import Route
 from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.shared.errors import RequestError
-from common import gsm
-from common.providers import replies, twilio, twilio_codes
+from common.providers import gsm, replies, twilio, twilio_codes
 from common.repair import form_fields
 from common.settings import Settings
 

@@ -121,10 +121,10 @@ def read(query: bytes, authorization: bytes | None, body: bytes) -> Report:
             keys.append(_read_json(report, _object(message)))
         sos_in_body = _SOS_IN_JSON
     else:
-        body = _narrowed(body).strip()
+        is_empty, body = not body.strip(), _narrowed(body).strip()
         form = _form_fields(body)
         keys += form.get("id"), form.get("deviceid")
-        report.is_unreadable = bool(body) and not form
+        report.is_unreadable = not (is_empty or form)
         _read_osmand(report, fields | form)
         sos_in_body = _SOS_IN_FORM
     # Every readable key gets 200, after which the app never sends this message again.

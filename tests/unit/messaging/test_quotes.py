@@ -68,3 +68,14 @@ def test_accents_are_dropped_only_from_an_sms_that_they_would_lengthen():
     assert "María" in sms(name="María", language="pt")
     assert "María" in sms("मदद", name="María")
     assert "Jürgen" in sms(name="Jürgen")
+
+
+def test_an_emoji_gives_way_to_her_words():
+    words = "a man in a red Golf is following me, I am hiding behind the Co-op, do not ring me"
+    text = sms(f"😭 {words}", name="Anastasia Featherstonehaugh")
+    assert words in text
+    assert parts_of(text) <= 4
+
+
+def test_nothing_is_quoted_if_nothing_is_left():
+    assert "wrote" not in sms("****", "…")

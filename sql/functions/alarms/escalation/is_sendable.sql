@@ -5,7 +5,7 @@ select
     p_delivery.state = 'queued' and p_delivery.channel <> 'live' and p_delivery.address is not null
     and case
         when core.tells_words(p_delivery.kind)
-            then (p_alert.state = 'acknowledged' or p_alert.ended_by_role = 'contact') is true
+            then core.alert_stage(p_alert) in ('acknowledged', 'duress_acknowledged', 'closed')
         when p_alert.ended_at is not null then p_delivery.kind = p_alert.state
         when p_delivery.kind in ('alert', 'duress', 'updated') then p_alert.is_duress = (p_delivery.kind = 'duress')
         else p_delivery.kind = p_alert.notice

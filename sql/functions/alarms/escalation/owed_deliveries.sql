@@ -39,7 +39,7 @@ decided as materialized (
                 and core.is_notice_for(p_alert, c.contact_id, c.address, c.acknowledged_at, c.was_alerted) then 'notice'
             when not c.takes_news or p_alert.is_drill or c.news_failures >= 7 then null
             -- Nobody watches a page, and no tier is going to send its link.
-            when p_alert.state = 'acknowledged' or p_alert.ended_by_role = 'contact'
+            when core.alert_stage(p_alert) in ('acknowledged', 'duress_acknowledged', 'closed')
                 then core.unheard_words(p_alert, c.contact_id, c.words_told_until)
         end as owed
     from channels as c

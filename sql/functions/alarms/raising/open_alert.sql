@@ -6,11 +6,20 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_alert core.alerts;
+    v_held_id uuid;
 begin
     p_call.due_at := greatest(p_call.due_at, p_call.raised_at + make_interval(secs => coalesce(
         (select s.countdown_s from core.alert_settings as s where s.user_id = p_call.user_id and p_event = 'called'), 0
     )));
     p_call.kept_facts := core.alert_facts(p_call.user_id, p_call.journey_id);
+    -- A later alert takes the place of one that a contact has closed, and so keeps the contacts that it holds.
+    select a.alert_id into v_held_id from core.alerts as a
+    where a.user_id = p_call.user_id and a.holds_contacts and core.alert_stage(a) = 'closed'
+        and not p_call.is_drill and (not a.is_duress or p_event = 'duress_code')
+    order by a.ended_at desc
+    limit 1;
+    p_call.holds_contacts := found;
+    p_call.shown_holds_contacts := found;
     for v_attempt in 1..2 loop
         begin
             v_alert := core.apply_alert_event(
@@ -33,10 +42,19 @@ begin
         link_digests
     )
     select
+        v_alert.alert_id, h.contact_id, h.user_id, h.name, h.from_name, h.channel, h.address, h.language, h.priority,
+        h.state, h.contact_user_id, h.link_digests
+    from core.alert_recipients as h
+    where h.alert_id = v_held_id
+    union all
+    select
         v_alert.alert_id, c.contact_id, c.user_id, c.name, c.from_name, c.channel, c.address, c.language, c.priority,
         c.state, c.contact_user_id, '{}'
     from core.contacts as c
-    where c.user_id = v_alert.user_id;
+    -- Whoever has forced her may have added a contact since.
+    where c.user_id = v_alert.user_id and (v_held_id is null or p_event <> 'duress_code' and not exists (
+        select from core.alert_recipients as k where k.alert_id = v_held_id and k.contact_id = c.contact_id
+    ));
     return v_alert;
 end
 $$;

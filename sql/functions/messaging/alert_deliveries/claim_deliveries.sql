@@ -16,6 +16,9 @@ begin
         v_delivery := v_due.delivery;
         continue when not p_with_others and v_delivery.delivery_id <> p_delivery_id;
         if v_due.has_consent is not true or core.is_disconnected(v_delivery) or core.rings_hiding_walker(v_delivery)
+            -- An open alarm passes her words on itself, and "the alarm was closed" would contradict it.
+            or v_delivery.kind = 'wrote_after_end'
+            and (ops.other_open_alarm(v_alert.alert_id, v_delivery.contact_id, v_delivery.address)).kind is not null
         then
             update core.alert_deliveries as d set state = 'cancelled', claimed_until = null
             where d.delivery_id = v_delivery.delivery_id;

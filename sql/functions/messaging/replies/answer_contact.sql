@@ -25,7 +25,11 @@ begin
         if p_question.state = 'waiting' or v_result = 'resumed'
             or v_is_news and p_question.kind = 'all_clear' and ops.may_reopen(v_alert, p_question.contact_id)
         then
-            v_is_shown := core.add_alert_text(v_alert, p_question.contact_id, p_text, v_is_news, p_at);
+            -- The words with which he has alerted everybody again are the reason that they need.
+            v_is_shown := core.add_alert_text(
+                core.lock_alert(v_alert.alert_id), p_question.contact_id, p_text, v_is_news or v_result is not null,
+                p_at
+            );
         end if;
     end if;
 

@@ -25,7 +25,9 @@ begin
         bool_or(m.meaning in ('help', 'own_help')) as has_cry,
         max(upper(m.span) - lower(m.span)) filter (where m.meaning = 'own_help') as own_words,
         count(distinct n) filter (where m.meaning in ('own_help', 'plea', 'filler')) = v_length as says_no_more,
-        bool_or(m.meaning = 'missing' and upper(m.span) - lower(m.span) >= 3) as is_missing
+        -- Two words, such as the NOT SAFE that we ask for, count only at the start.
+        bool_or(m.meaning = 'missing' and upper(m.span) - lower(m.span) >= 3 - (lower(m.span) = 1)::integer)
+            as is_missing
     into v_found
     from meant as m, generate_series(lower(m.span), upper(m.span) - 1) as n;
 

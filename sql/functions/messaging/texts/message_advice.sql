@@ -12,11 +12,14 @@ declare
     v_sentence text;
     v_may_close boolean;
 begin
-    -- The news of an end advises nothing, unless another alarm makes it no all-clear.
-    if p_alert.ended_at is null or v_tells_words or p_has_other_alarm then
+    if core.is_unsettled(p_alert.ended_at, p_alert.provisional_until) or p_has_other_alarm then
         v_advice := ops.contact_advice(p_alert, p_delivery.contact_id);
     end if;
-    if p_delivery.channel <> 'voice' and (v_tells_words or v_is_alarm and v_advice is distinct from 'call') then
+    -- A contact's all-clear may be wrong, so it still warns against a call that could give her away.
+    if p_alert.ended_at is not null and not (v_tells_words or p_has_other_alarm) and v_advice <> 'do_not_call' then
+        v_advice := null;
+    end if;
+    if p_delivery.channel <> 'voice' and (v_tells_words or v_is_alarm) then
         v_quotes := core.quoted_words(p_alert, p_delivery, p_told_until);
     end if;
     v_sentence := core.advice_sentence(v_advice, p_delivery.channel, v_quotes @> '[{"is_walker": true}]');

@@ -15,14 +15,14 @@ begin
                 max(e.number) as number,
                 min(least((e.content ->> 'pressed_at')::timestamptz, e.at)) as written_at,
                 bool_or(case
-                    when v_tells_words then e.at > p_told_until is not false
+                    when v_tells_words or c.contact_id is not null then e.at > p_told_until is not false
                     else p_delivery.first_news = 1 or (e.content ->> 'news')::integer >= p_delivery.first_news
                 end) is true as is_new
             from core.alert_events as e
             cross join jsonb_to_record(e.content) as c (contact_id uuid, message text, text text)
             where e.alert_id = p_alert.alert_id and case
-                when v_tells_words then e.content ? 'is_news'
-                    and coalesce(c.contact_id <> p_delivery.contact_id, e.at > p_alert.ended_at)
+                when c.contact_id is not null then e.content ? 'is_news' and c.contact_id <> p_delivery.contact_id
+                when v_tells_words then e.content ? 'is_news' and e.at > p_alert.ended_at
                 else c.message is not null
             end
             group by c.contact_id, coalesce(c.message, c.text)
@@ -36,19 +36,21 @@ begin
                 else core.contact_name(p_alert, n.contact_id, p_delivery.contact_id)
             end,
             'at', case when core.is_late(n.written_at, now()) then n.written_at end
-        ) order by n.number)
+        ) order by n.contact_id nulls first, n.number)
         from (
             select w.* from written as w
-            where w.is_new or not exists (select from written as o where o.is_new)
-            order by w.number desc
-            limit 3
+            where w.is_new or (v_tells_words or w.contact_id is null)
+                and not exists (select from written as o where o.is_new and (v_tells_words or o.contact_id is null))
+            -- "Hurry" and "thanks" must not crowd out the text that says what has happened.
+            order by w.contact_id is null desc, length(w.words) desc, w.number desc
+            limit 4
         ) as n
     );
 end
 $$;
 
 comment on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) is
-'Returns the last three texts that a claimed delivery passes on, with their authors, or null. An alarm passes on the '
-'walker''s words: those that its channel has not carried, or else all. Any other message passes on what '
-'core.unheard_words has found since p_told_until.';
+'Returns up to four texts that a claimed delivery passes on, with their authors, or null. The walker''s come first. '
+'They are the news that the channel has not carried, which for contacts'' words is that since p_told_until. If she has '
+'written nothing new, an alarm repeats her earlier words.';
 grant execute on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) to saferoute_tasks;

@@ -3,7 +3,10 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return not core.shows_open_alert(p_watch.user_id, null) and not exists (
+    if core.shows_open_alert(p_watch.user_id, null) or exists (select from core.closed_by_contacts(p_watch)) then
+        return false;
+    end if;
+    return not exists (
         select from core.journey_events as e
         where e.journey_id = p_watch.journey_id and e.event = 'reply' and e.content ? 'is_unclear'
     );
