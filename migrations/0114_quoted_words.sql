@@ -23,8 +23,8 @@ from (
     ('escalated_concern', 'no one has responded.', 'nobody responded.'),
     (
         'reply_more_time', 'You are checked in. Your walk has NOT ended, so we will ask again. Once you are home, reply',
-        'You are checked in, but your walk has NOT ended. Once you are home, reply'
+        'You are checked in, but your walk has NOT ended. Once home, reply'
     ),
-    ('reply_shown_after_end', 'is closed, but the other contacts can read', 'is closed, but the others can read')
+    ('reply_shown_after_end', 'is closed, but the other contacts can read', 'is closed, but others can read')
 ) as s (template, was, becomes)
 where t.language = 'en' and replace(t.template, 'drill_', '') = s.template;
