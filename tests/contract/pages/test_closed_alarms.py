@@ -122,5 +122,5 @@ async def test_a_page_shows_what_a_contact_wrote_and_notices_a_reopening(
     await phone.check("closed-by-a-contact")
     town.one(reply, number, "NOT SAFE")
     await expect(page.locator(".banner.alarm")).to_be_visible(timeout=15_000)
-    await expect(page.locator("#next")).to_contain_text("may be hiding")
+    await expect(page.locator("#next")).to_contain_text("Do NOT call")
     await phone.check("reopened")

@@ -41,22 +41,21 @@ async def test_an_all_clear_that_cannot_be_checked_is_not_green(town: Town, phon
     await phone.check("ended-and-offline")
 
 
-@pytest.mark.parametrize(("silent", "advice"), [(False, "Call them."), (True, "may be hiding")])
+@pytest.mark.parametrize(("silent", "advice"), [(False, "Read their"), (True, "Do NOT call")])
 async def test_her_words_after_a_contacts_all_clear_put_it_in_doubt(
     town: Town, phone: Phone, silent: bool, advice: str
 ) -> None:
     page = phone.page
     await open_ended_alert(town, phone, "contact", silent=silent)
     town.database.execute(
-        "insert into core.alert_events"
-        " (alert_id, number, event, content, content_digest, previous_digest, digest)"
-        " select alert_id, 99, 'replied', %s, '', '', ''"
-        " from core.alerts where user_id = %s",
-        ['{"message": "he is still here"}', phone.walker.person],
+        "select core.add_alert_text(a, null, 'he is still here', true, null)"
+        " from core.alerts as a where user_id = %s",
+        [phone.walker.person],
     )
     await wake(page)
     await expect(page.get_by_role("log").first).to_contain_text("he is still here")
     await expect(page.locator(".banner.caution")).to_contain_text("has written since")
+    await expect(page.locator("#cause")).to_contain_text("Zoë is safe")
     await expect(page.locator("#next")).to_contain_text(advice)
     await phone.check(f"wrote-after-the-end-{silent}")
 
