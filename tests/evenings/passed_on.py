@@ -15,11 +15,19 @@ def _is_quiet(r: Record, her: str, at: float) -> bool:
     return state == "acknowledged" or (state in {*CLOSURES, "closed"} and at < since + 3400)
 
 
+def _may_mean_another(r: Record, her: str, who: str, at: float) -> bool:
+    """Return whether a contact's words may be about her own walk, or about another open alarm."""
+    alarms = [m for m in r.messages if m.to == who and m.about != her and m.template in ALARMS]
+    is_asked = any(m.at < at < r.ended_at(m.about, m.alert) for m in alarms)
+    return is_asked or bool(r.of(who, "set_out", "pressed"))
+
+
 def words_reach_phones(r: Record, her: str) -> Findings:
     for text in [f for f in r.of(her, "wrote") if f.words] + r.of(her, "remarked"):
         contacts = r.contacts(her, text.at, r.until)
-        # The words of a contact who is out herself may be about her own walk.
-        is_unclear = text.who and (text.who not in contacts or r.of(text.who, "set_out", "pressed"))
+        is_unclear = text.who and (
+            text.who not in contacts or _may_mean_another(r, her, text.who, text.at)
+        )
         for who in set(contacts) - {text.who} if not is_unclear else ():
             due = r.after(text.at, _SOON_S, who)
             is_final = any(f.at <= due for f in r.of(her, "ended", "said_home"))
