@@ -16,18 +16,21 @@ function pressSos(id, dialog) {
   byId(id).click();
 }
 
-/** @param {MouseEvent} event */
-function tapThroughBackdrop({ target, clientX: x, clientY: y }) {
+/** Return whether a pointer is on the backdrop of a dialog, above the element with this id. @param {MouseEvent} event @param {string} id */
+export function isHitThroughBackdrop({ target, clientX: x, clientY: y }, id) {
   const isHit = (/** @type {Element} */ element) => {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     return left < x && x < right && top < y && y < bottom;
   };
-  if (!(target instanceof HTMLDialogElement) || isHit(target)) {
-    return;
-  }
-  if (isHit(byId("leave"))) {
+  return target instanceof HTMLDialogElement && !isHit(target) && isHit(byId(id));
+}
+
+/** @param {MouseEvent} event */
+function tapThroughBackdrop(event) {
+  const target = /** @type {HTMLDialogElement} */ (event.target);
+  if (isHitThroughBackdrop(event, "leave")) {
     byId("leave").click();
-  } else if (isHit(byId("sos")) && target.id !== "help") {
+  } else if (isHitThroughBackdrop(event, "sos") && target.id !== "help") {
     // Beside the dialog of the SOS itself, a double tap would send it twice.
     pressSos("sos", target);
   }

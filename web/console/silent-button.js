@@ -1,6 +1,7 @@
 // @ts-check
 // The button of the silent SOS. She cannot see that SOS afterwards, so a finger or a mouse must hold the button down.
 
+import { isHitThroughBackdrop } from "./beside-dialogs.js";
 import { byId } from "./dom.js";
 import { t } from "./words.js";
 
@@ -10,14 +11,7 @@ const HINT_MS = 3000;
 const CLICK_MS = 500;
 
 /** Return whether a pointer is on the button, which an open dialog may cover with its backdrop. @param {PointerEvent} event */
-function isOnButton({ target, clientX: x, clientY: y }) {
-  const isWithin = (/** @type {Element} */ element) => {
-    const { left, right, top, bottom } = element.getBoundingClientRect();
-    return left < x && x < right && top < y && y < bottom;
-  };
-  const button = byId("silent-sos");
-  return target instanceof HTMLDialogElement ? !isWithin(target) && isWithin(button) : button.contains(/** @type {Node} */ (target));
-}
+const isOnButton = (event) => byId("silent-sos").contains(/** @type {Node} */ (event.target)) || isHitThroughBackdrop(event, "silent-sos");
 
 /** Return whether a screen reader has made this event. Its double tap is deliberate, and cannot be held. @param {PointerEvent} event */
 const isSimulated = ({ width, height, pressure, pointerType }) => width * height === 0 || (pointerType === "mouse" && pressure === 0);
