@@ -95,8 +95,10 @@ def _confirm_reply(number: str, key: str, answer: Mapping[str, Any]) -> None:
     sending fails, it is not retried.
     """
     language = answer["language"]
-    template = database.call("message_template", replies.template_of(answer), "sms", language)
-    text = gsm.simplified(replies.filled(template["body"], answer), language)
+    found = answer
+    if "body" not in found:  # The previous release may have queued this answer.
+        found = database.call("message_template", replies.template_of(answer), "sms", language)
+    text = gsm.simplified(replies.filled(found["body"], answer), language)
     message = Message(
         "sms", number, language, "", text, key, datetime.now(UTC), is_alarm=True, is_urgent=True
     )

@@ -193,7 +193,9 @@ class Callbacks(CallbackRoutes):
     async def _reply_text(self, answer: dict[str, Any], channel: str) -> str:
         """Return our reply to an SMS or a key press."""
         template, language = replies.template_of(answer), answer.get("language") or "en"
-        found = await self._call_task_function("message_template", template, channel, language)
+        found = answer
+        if "body" not in found:
+            found = await self._call_task_function("message_template", template, channel, language)
         text = replies.filled(found["body"], answer)
         return gsm.simplified(text, language) if channel == "sms" else text
 
