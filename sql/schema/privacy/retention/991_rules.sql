@@ -15,8 +15,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 (
     'alert_positions', '{core.alert_positions}', 'Positions sent during an alert', null,
     'until the alert ends, and for another hour if a contact has closed it',
-    'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at is not null
-        and coalesce(a.provisional_until, ''-infinity'') < ops.believed_now() offset 0)'
+    'alert_id = any(array(select core.alerts_with_expired_positions()))'
 ),
 ('analyses', '{core.route_analyses}', 'Routes that a person had analysed', '1 day', 'after the request', 'asked_at < $1'),
 ('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < ops.believed_now()'),
