@@ -35,6 +35,14 @@ WHOLE_S = 300
 """
 ARRIVES_S = 60
 """The timeout for acknowledged alerts to be delivered after the cluster has recovered."""
+# Each scenario leaves hundreds of open alerts for 20 walkers. Every later position would be copied
+# to all of hers, until a scenario took ten minutes.
+_END_ALERTS = """
+set session_replication_role = replica;
+update core.alerts set state = 'resolved', ended_at = now() where ended_at is null;
+delete from core.owed_messages;
+delete from core.alert_positions
+"""
 KINDS = ("sos", "points", "read", "browse", "direct")
 
 
@@ -112,6 +120,7 @@ class Scene:
             pause_s=pause_s,
         )
         with self.primary() as db:
+            db.execute(_END_ALERTS)
             earlier = {key for (key,) in db.execute("select alert_id::text from core.alerts")}
         with Workload(plan, folder) as workload:
             workload.wait_for_calls(time.monotonic())
