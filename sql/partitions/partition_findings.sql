@@ -65,11 +65,9 @@ select 'problem', m.says
 from core.partition_sets as s cross join lateral core.retention_mistake(s.parent) as m (says)
 where m.says is not null
 union
-select 'problem', format(
-    'the retention of %s in core.retentions is only %s. Write it like ''30 days'' or ''3 months''', r.name, r.kept_for
-)
+select 'problem', core.retention_advice(r.kept_for::text, r.name || ' in core.retentions')
 from core.retentions as r
-where r.needs_choice and r.kept_for > '0' and r.kept_for < '1 day'
+where r.needs_choice and r.kept_for is not null and core.retention_of(r.kept_for::text) is null
 union
 select 'warning',
     'our triggers on partman.part_config are missing, so pg_partman accepts settings that lose data. Run '

@@ -4,10 +4,8 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_config constant jsonb := core.partman_config(p_parent);
-    v_advice constant text := format(
-        'the retention %L of %s in partman.part_config cannot be used. Write it like ''30 days'' or ''3 months'', '
-        'without minutes or seconds',
-        v_config ->> 'retention', core.qualified_name(p_parent)
+    v_advice constant text := core.retention_advice(
+        v_config ->> 'retention', core.qualified_name(p_parent) || ' in partman.part_config'
     );
 begin
     if v_config is null then

@@ -4,11 +4,10 @@ set search_path = core, public, pg_temp
 as $$
 select r.span
 from cast(p_setting as interval) as r (span)
-where r.span > '0' and r.span = date_trunc('day', r.span)
-    -- Otherwise the spelling decides, because 60m equals an hour: every number must count hours or a longer unit.
-    or r.span >= '0' and regexp_replace(p_setting, '[0-9.]+\s*([hdwy]|mon|:00(:00)?\M)', '', 'gi') !~ '[0-9]'
+where r.span >= '1 day' and justify_hours(r.span) = date_trunc('day', justify_hours(r.span))
 $$;
 
 comment on function core.retention_of(text) is
-'Reads part_config.retention. Minutes or seconds give null, so that nothing expires: PostgreSQL takes 3m for minutes '
-'and 30 for seconds, and every past day would be dropped. So does a negative interval, such as ''30 days ago''.';
+'Reads a retention, which is a whole number of days and at least one. Any other interval gives null, so that nothing '
+'expires: it is a slip, such as 3m for three months, and would drop every past day.';
+grant execute on function core.retention_of(text) to operator;

@@ -17,7 +17,10 @@ from tests.support.waiting import wait_for
 CRIMES = "core.crime_data"
 USUAL = "select partman.run_maintenance()"
 NO_EVENT_TRIGGER = "drop event trigger saferoute_guard_retention"
-MINUTES_OR_SECONDS = ("3m", "60M", "1440 min", "1y 6m", "90s", "PT3M", "00:03:00", "1 day 30")
+NO_WHOLE_DAYS = (
+    *("30", "3600", "90s", "3m", "60M", "1y 6m", "PT3M", "00:03:00", "1 day 30"),
+    *("0", "0 days", "3h", "36h", "30:00", "0.3 days", "1.5 days", "1 day -24h"),
+)
 OLD_CRIME = """
 set role saferoute_owner;
 select core.ensure_partitions(), core.make_period('core.crime_data', '2020-03-09');
@@ -101,7 +104,8 @@ def test_without_the_event_trigger_an_open_alerts_day_is_left_to_maintain(db, ex
     ("arguments", "reason"),
     [
         (f"'{CRIMES}', '1 year', p_keep_table => false", "needs an archive"),
-        (f"'{POINTS}', '10 days'", "an open alert"),
+        (f"'{CRIMES}', '1 year'", "retire core.crime_data 2020-03 --early"),
+        (f"'{POINTS}', '10 days'", "still keeps it"),
     ],
 )
 def test_arguments_that_would_lose_data_are_refused(db, expired, arguments, reason):
@@ -111,40 +115,65 @@ def test_arguments_that_would_lose_data_are_refused(db, expired, arguments, reas
     assert rows(db) == [60, 1, 0]
 
 
+def test_no_argument_retires_a_period_that_part_config_keeps(db, environment):
+    db.execute("select core.choose_retention(0)")
+    make_day(db, day(5), 3)
+    for retention, arguments in (
+        ("'30 days'", "p_retention => '3m'"),
+        ("'30 days'", "p_retention => '3 days', p_keep_table => true"),
+        ("'30 days'", "p_reference_timestamp => now() + interval '28 days'"),
+        ("null", "p_retention => '3 days'"),
+    ):
+        db.execute(configure(POINTS, f"retention = {retention}"))
+        with pytest.raises(psycopg.Error, match="part_config still keeps it") as refusal:
+            db.execute(f"select partman.drop_partition_time('{POINTS}', {arguments})")
+        assert rows(db)[0] == 3
+    command = re.search("`saferoute ([^`]* --early)`", str(refusal.value))[1]
+    assert saferoute_here(*command.split()).returncode == 0
+    db.execute(configure(POINTS, "retention = '3 days'"))
+    db.execute(f"select partman.drop_partition_time('{POINTS}', p_retention => '4 days')")
+    assert rows(db)[0] == 0
+
+
 def test_settings_that_would_lose_data_are_refused(db, environment):
     for table in (POINTS, CRIMES):
         with pytest.raises(psycopg.errors.CheckViolation, match="without an archive"):
             db.execute(configure(table, "retention_keep_table = false"))
-        for retention in ("30", "0", "3600", "30 dyas", "30 days ago", *MINUTES_OR_SECONDS):
+        for retention in ("30 dyas", "30 days ago", *NO_WHOLE_DAYS):
             with pytest.raises(psycopg.errors.CheckViolation, match="like '30 days' or '3 months'"):
                 db.execute(configure(table, f"retention = '{retention}'"))
 
 
-def test_hours_and_longer_units_are_accepted(db):
+def test_whole_days_are_accepted_in_any_unit(db):
     same = "select retention = %s::interval from ops.part_config() where parent = %s::regclass"
-    for retention in ("0 days", "36h", "48:00:00", "1.5 days", "3 mons", "P3M", "1 decade"):
+    for retention in ("1 day", "720 hours", "48:00:00", "2 weeks", "3 mons", "P3M", "1 decade"):
         db.execute(configure(POINTS, f"retention = '{retention}'"))
         assert db.execute(same, [retention, POINTS]).fetchone() == (True,)
 
 
-def test_the_other_retentions_refuse_minutes_and_an_existing_one_is_named(db, findings):
+def test_the_other_retentions_need_whole_days_and_an_existing_slip_is_named(db, findings):
     change = "update core.retentions set kept_for = '{}' where name = '{}'".format
     for name in ("alerts", "counts"):
-        for retention in ("3m", "60m", "90", "1y 6m"):
+        for retention in NO_WHOLE_DAYS:
             with pytest.raises(psycopg.errors.CheckViolation, match="'3 months'"):
                 db.execute(change(retention, name))
         db.execute(change("3 months", name))
-    db.execute(unguarded(change("3m", "counts")))
-    assert "counts in core.retentions is only 00:03:00" in str(findings())
+    db.execute(unguarded(change("36h", "counts")))
+    assert "the retention '36:00:00' of counts in core.retentions" in " ".join(findings())
+    db.execute("set role operator")
+    applied = db.execute("select kept_for from ops.retentions where name = 'counts'").fetchone()
+    db.execute("reset role")
+    assert applied == (None,)
 
 
-def test_an_existing_retention_in_minutes_stays_drops_nothing_and_is_named(db, expired, findings):
-    db.execute(unguarded(configure(POINTS, "retention = '3m'")))
+@pytest.mark.parametrize("slip", ["3m", "3h"])
+def test_an_existing_slip_stays_drops_nothing_and_is_named(db, expired, findings, slip):
+    db.execute(unguarded(configure(POINTS, f"retention = '{slip}'")))
     db.execute(configure(POINTS, "premake = premake + 1"))
     attempt(db, f"select partman.run_maintenance('{POINTS}')")
     saferoute_here("partitions", "maintain", "journey_points")
     assert rows(db)[0] == 60
-    assert "the retention '3m' of core.journey_points" in " ".join(findings())
+    assert f"the retention '{slip}' of core.journey_points" in " ".join(findings())
 
 
 def test_bad_settings_in_a_restored_dump_lose_nothing(db, expired):

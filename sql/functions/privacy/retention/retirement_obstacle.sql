@@ -9,11 +9,14 @@ select case
     when p_period.period <> all(core.prepared_periods())
         and exists (select from core.open_alerts_of_period(p_period.period))
         then 'an open alert needs its positions'
-    when ops.clock_leap() > '0' and exists (
-        select from ops.part_config() as c
-        where c.parent = p_period.parent and p_period.upper_bound > ops.believed_now() - c.retention
-    ) then 'the clock has only just leapt ahead'
-    else core.retention_mistake(p_period.parent)
+    when core.retention_mistake(p_period.parent) is not null then core.retention_mistake(p_period.parent)
+    else (
+        select case
+            when c.retention is null or p_period.upper_bound > now() - c.retention then 'part_config still keeps it'
+            when p_period.upper_bound > ops.believed_now() - c.retention then 'the clock has only just leapt ahead'
+        end
+        from core.retention_of(core.partman_config(p_period.parent) ->> 'retention') as c (retention)
+    )
 end
 $$;
 

@@ -4,10 +4,7 @@ create materialized view if not exists core.part_config_guard as
 select true as has_run from core.guard_part_config();
 comment on materialized view core.part_config_guard is 'Restores our triggers on partman.part_config after pg_dump.';
 
--- The spelling is lost in an interval, where 60m is an hour, so refuse everything below a day.
-create or replace trigger _100_refuse_minutes
+create or replace trigger _100_refuse_slip
 before update of kept_for on core.retentions
-for each row when (
-    new.needs_choice and new.kept_for is distinct from old.kept_for and new.kept_for > '0'
-    and (new.kept_for < '1 day' or new.kept_for <> date_trunc('hour', new.kept_for))
-) execute function core.tg_retentions__refuse_minutes();
+for each row when (new.needs_choice and new.kept_for is not null and new.kept_for is distinct from old.kept_for)
+execute function core.tg_retentions__refuse_slip();
