@@ -113,6 +113,11 @@ class Rules:
     cemetery: TagSet
     parkland: TagSet
     industrial: TagSet
+    car_park: TagSet
+    parking_building: TagSet
+    parking_aisle: TagSet
+    underground: TagSet
+    covered: TagSet
     staffed: TagSet
     empty_at_night: Values
     public_road: Values

@@ -37,7 +37,8 @@ def closures(streets: Streets, rules: Rules, clock: Clock) -> tuple[list[Closure
     # Cache the computed hours, because many ways have the same tags.
     found: dict[tuple[TimedTags, Test], dict[int, Ranges]] = {}
     every = []
-    for edge, vertex, tags, test in (*_gates(streets), *_ways(streets), *_parks(streets, rules)):
+    of_areas = dict.fromkeys((*_parks(streets, rules), *_car_parks(streets, rules)))
+    for edge, vertex, tags, test in (*_gates(streets), *_ways(streets), *of_areas):
         if (tags, test) not in found:
             found[tags, test] = hours.closed(tags, test)
         if found[tags, test]:
@@ -100,6 +101,12 @@ def _parks(streets: Streets, rules: Rules) -> Iterator[tuple[int, None, TimedTag
                 continue  # This bridge or tunnel only passes over or under the grounds.
             if is_enclosed or ways[edge].highway != "service":
                 yield edge, None, hours, walkable.forbids
+
+
+def _car_parks(streets: Streets, rules: Rules) -> Iterator[tuple[int, None, TimedTags, Test]]:
+    for edge, _, hours in streets.in_car_parks:
+        if hours and _closes_with_grounds(streets.ways[streets.way[edge]], rules):
+            yield edge, None, hours, walkable.forbids
 
 
 def _closes_with_grounds(way: Way, rules: Rules) -> bool:

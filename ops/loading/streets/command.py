@@ -36,7 +36,7 @@ from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
-READER = 9
+READER = 10
 """The version of the code that reads and rates streets. Increase it if a change yields different
 streets from the same file, so that `check` asks for a new import, which then reads the file again.
 """

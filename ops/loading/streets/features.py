@@ -34,6 +34,8 @@ class Way(NamedTuple):
     is_difficult: bool = False
     conveyance: str | None = None
     lamp_hours: str | None = None
+    is_parking_aisle: bool = False
+    is_covered: bool = False
 
 
 class Entry(NamedTuple):
@@ -43,6 +45,13 @@ class Entry(NamedTuple):
     admits: Literal["everybody", "customers", "residents"]
     is_assumed: bool = False
     """Whether only the kind of grounds suggests this, so that their streets stay public."""
+
+
+class CarPark(NamedTuple):
+    """A parking building or an underground car park."""
+
+    is_underground: bool
+    hours: TimedTags | None
 
 
 @dataclass(slots=True)
@@ -63,6 +72,7 @@ class Area:
     """The indexes in `Lines` of the lines that form the area's outline."""
     unfenced_entry: Entry | None = None
     """This replaces `entry` if the grounds turn out to have no fence and no gate."""
+    car_park: CarPark | None = None
     is_enclosed: bool = False
     is_solid: bool = False
     is_steps: bool = False

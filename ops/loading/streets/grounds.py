@@ -4,7 +4,7 @@ The grounds of hospitals, police and fire stations stay open. Grounds do not pas
 through roads, bridges or tunnels.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -81,14 +81,19 @@ def _is_private(tags: Tags, rules: Rules) -> bool:
 
 def _hours(tags: Tags, rules: Rules) -> TimedTags | None:
     """Return the hours that an area passes on if it is a park or enclosed, or None."""
-    found = {key: value for key in walkable.TIMED if (value := tags.get(key))}
-    if not (found or tags.get("seasonal")) or rules.place_of_help.matches(tags):
+    if not (hours := tagged_hours(tags, rules)) or rules.place_of_help.matches(tags):
         return None
     # A passage under a house stays open when the shop in that house closes.
     if tags.get("building") and not (is_enclosed(tags, rules) or rules.park.matches(tags)):
         return None
+    return hours
+
+
+def tagged_hours(tags: Tags, rules: Rules) -> TimedTags | None:
+    """Return the tags that say when an area is open, or None if it has none."""
+    found = {key: value for key in walkable.TIMED if (value := tags.get(key))}
     if not found:
-        return walkable.with_season(None, tags)
+        return walkable.with_season(None, tags) if tags.get("seasonal") else None
     if rules.park.matches(tags) or found.keys() != {"opening_hours"}:
         found |= {key: value for key in ("access", "foot") if (value := tags.get(key))}
     return walkable.with_season(TimedTags(tuple(found.items())), tags)
@@ -98,34 +103,44 @@ def edges_within(
     areas: Sequence[Grounds], edges: Edges, ways: Sequence[Way], rules: Rules
 ) -> Flags:
     """Return for each edge whether it takes on the access of one of these grounds."""
+    found = np.zeros(len(edges.way), bool)
+    for edge, area in overlaps([area.shape for area in areas], edges):
+        found[edge] |= _belongs_to(ways[edges.way[edge]], areas[area], rules)
+    return found
+
+
+def overlaps(shapes: Sequence[Any], edges: Edges) -> Iterator[tuple[int, int]]:
+    """Yield the indexes of each edge and each shape that it lies in, as `_MARGIN` defines it."""
     import shapely  # Imported late, so that other `saferoute` commands start faster.
 
-    found = np.zeros(len(edges.way), bool)
-    if not areas:
-        return found
-    inner = shapely.buffer([area.shape for area in areas], -_MARGIN, quad_segs=1)
+    if not shapes:
+        return
+    inner = shapely.buffer(shapes, -_MARGIN, quad_segs=1)
     tree = shapely.STRtree(inner)
-    for begin in range(0, len(found), _BATCH):
+    for begin in range(0, len(edges.way), _BATCH):
         first, last = edges.spans[begin : begin + _BATCH].T
         sizes = last - first + 1
         line = np.repeat(np.arange(len(sizes)), sizes)
         points = np.arange(len(line)) + (last + 1 - np.cumsum(sizes))[line]
         lines = np.asarray(shapely.linestrings(edges.lonlat[points], indices=line))
-        for edge, area in tree.query(lines, "intersects").T.tolist():
-            if _belongs_to(ways[edges.way[begin + edge]], areas[area], rules):
-                least = min(_LEAST_WITHIN, lines[edge].length / 2)
-                found[begin + edge] |= inner[area].intersection(lines[edge]).length > least
-    return found
+        for edge, shape in tree.query(lines, "intersects").T.tolist():
+            least = min(_LEAST_WITHIN, lines[edge].length / 2)
+            if inner[shape].intersection(lines[edge]).length > least:
+                yield begin + edge, shape
+
+
+def is_minor(way: Way, rules: Rules) -> bool:
+    """Return whether a way is a path or a service road, and no sidewalk."""
+    return (way.highway in rules.path or way.highway == "service") and not way.is_sidewalk
 
 
 def _belongs_to(way: Way, area: Grounds, rules: Rules) -> bool:
     """Return whether a way within the outline is part of the grounds, and not a public one."""
     if way.level or way.highway.removesuffix("_link") in rules.through_road:
         return False
-    is_minor = (way.highway in rules.path or way.highway == "service") and not way.is_sidewalk
-    if area.entry.is_assumed and not is_minor:
+    if area.entry.is_assumed and not is_minor(way, rules):
         return False
     if area.is_enclosed:
         # A zoo's paths often have foot=yes, which does not spare anybody the ticket.
         return not way.is_public or area.entry.admits == "customers"
-    return not way.is_public and (area.entry.admits == "residents" or is_minor)
+    return not way.is_public and (area.entry.admits == "residents" or is_minor(way, rules))

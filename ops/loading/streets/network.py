@@ -10,7 +10,7 @@ import numpy as np
 
 from common.system import heap
 from ops.loading.osm_files import not_whole, open_map
-from ops.loading.streets import estates, restrictions, squares
+from ops.loading.streets import car_parks, estates, restrictions, squares
 from ops.loading.streets.arrays import (
     Flags,
     Floats,
@@ -23,7 +23,7 @@ from ops.loading.streets.arrays import (
 )
 from ops.loading.streets.barriers import Barriers
 from ops.loading.streets.edges import Edges
-from ops.loading.streets.features import Way
+from ops.loading.streets.features import CarPark, Way
 from ops.loading.streets.grounds import Grounds
 from ops.loading.streets.reader import Defaults, MapReader
 from ops.loading.streets.squares import area_within
@@ -54,6 +54,8 @@ class Ways:
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
     dividers: Sequence[Any] = ()
+    car_parks: Sequence[tuple[CarPark, Any]] = ()
+    """Each car park with its outline."""
 
 
 @dataclass(frozen=True)
@@ -87,6 +89,7 @@ class Streets:
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
     """The land use, buildings and roads around the streets."""
+    in_car_parks: Sequence[car_parks.Inside] = ()
 
     @property
     def is_connected(self) -> Flags:
@@ -184,6 +187,11 @@ def _ways(reader: MapReader) -> Ways:
         rejected=reader.rejected,
         surroundings=list(_surroundings(reader, lonlat, start)),
         dividers=reader.dividers,
+        car_parks=[
+            (area.car_park, area_within([lonlat[start[i] : start[i + 1]] for i in area.lines]))
+            for area in reader.areas
+            if area.car_park
+        ],
     )
 
 
@@ -326,6 +334,7 @@ def cut(ways: Ways, rules: Rules) -> Streets:
         ways_read=ways.ways_read,
         rejected=ways.rejected + Counter({TOO_SHORT: len(ways.ways) - drawn, CLOSED: drawn - kept}),
         surroundings=ways.surroundings,
+        in_car_parks=list(car_parks.edges_inside(ways.car_parks, edges, ways.ways, rules)),
     )
 
 

@@ -9,7 +9,16 @@ from typing import Any
 
 import osmium
 
-from ops.loading.streets import barriers, grounds, hazards, lamps, obstacles, surroundings, walkable
+from ops.loading.streets import (
+    barriers,
+    car_parks,
+    grounds,
+    hazards,
+    lamps,
+    obstacles,
+    surroundings,
+    walkable,
+)
 from ops.loading.streets.features import Area, Lines, Way
 from ops.loading.streets.ways import way_builder
 from ops.loading.tag_rules import Rules, Tags
@@ -58,6 +67,7 @@ class MapReader:
         self._area_keys = self._grounds_keys.union(
             ("building", "shop"), self._land.kinds, rules.obstacle, rules.staffed
         )
+        self._area_keys |= {*rules.car_park, *rules.parking_building}
         self._defaults = defaults
         self._versions: dict[int, int] = {}
         self._line_of: dict[int, int] = {}
@@ -201,10 +211,14 @@ class MapReader:
                 for corner in range(0, corners, math.ceil(corners / _CORNERS)):
                     location = nodes[corner].location
                     self.signs[sign].extend((location.x, location.y))
-                if sign == "shop" or "opening_hours" in tags or "building" not in tags:
+                is_house = sign == "building" and "building" in tags and not self._is_parking(tags)
+                if not is_house or "opening_hours" in tags:
                     self._add_area(_copied(tags), None, None, (way.id,))
             else:
                 self._add_area(_copied(tags), None, land, (way.id,))
+
+    def _is_parking(self, tags: Tags) -> bool:
+        return self._rules.car_park.matches(tags) or self._rules.parking_building.matches(tags)
 
     def _add_crossing(self, kind: str, location: Any) -> None:
         if location.valid():
@@ -230,7 +244,9 @@ class MapReader:
         if area.entry:
             area.unfenced_entry = grounds.entry(tags, rules, is_fenced=False)
             area.is_enclosed = grounds.is_enclosed(tags, rules)
-        if way or area.entry or kind:
+        if self._is_parking(tags):
+            area.car_park = car_parks.car_park(tags, rules)
+        if way or area.entry or area.car_park or kind:
             self.areas.append(area)
 
     def _read_outlines(self, handlers: list[Any]) -> None:

@@ -32,6 +32,7 @@ def stage(
         connection.execute(f"delete from core.{table} where city_id = %s", [city_id])  # noqa: S608
     _insert_vertices(connection, city_id, streets)
     _copy_closures(connection, city_id, closed)
+    _copy_car_park_edges(connection, city_id, streets)
     has_traffic_tags = any(way.speed_kmh or way.has_sidewalk is not None for way in streets.ways)
     connection.execute(
         "update core.cities set has_traffic_tags = %s where city_id = %s",
@@ -140,6 +141,13 @@ def _copy_closures(connection: psycopg.Connection, city_id: int, closed: Sequenc
             for month, ranges in months.items():
                 minutes = ",".join(f"[{start},{end})" for start, end in ranges)
                 copy.write_row((city_id, *ids, month, f"{{{minutes}}}"))
+
+
+def _copy_car_park_edges(connection: psycopg.Connection, city_id: int, streets: Streets) -> None:
+    base = city_id * IDS_PER_CITY + 1
+    with connection.cursor() as cursor, cursor.copy("copy car_park_edges from stdin") as copy:
+        for edge, outline, _ in streets.in_car_parks:
+            copy.write_row((base + edge, outline and f"SRID=4326;{outline.wkb_hex}"))
 
 
 def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import lru_cache
 from sys import intern
 
-from ops.loading.streets import hazards, lamps, steps, walkable
+from ops.loading.streets import car_parks, hazards, lamps, steps, walkable
 from ops.loading.streets.features import Way
 from ops.loading.tag_rules import Rules
 
@@ -66,4 +66,6 @@ def _unnamed(tags: dict[str, str], rules: Rules, is_area: bool) -> Way | None:
         is_difficult=(is_road or not is_beside_kerb)
         and steps.is_difficult(tags, rules, is_street=is_road),
         conveyance=steps.conveyance(tags, rules),
+        is_parking_aisle=rules.parking_aisle.matches(tags),
+        is_covered=car_parks.is_covered(tags, rules),
     )
