@@ -3,7 +3,6 @@
 import asyncio
 import zlib
 from collections.abc import Callable
-from itertools import accumulate
 from typing import Any, TypeVar
 
 import orjson
@@ -11,20 +10,15 @@ from starlette.types import Receive
 
 from api.catalogue.cache import Contents
 from api.shared.errors import RequestError
+from common.json_depth import is_too_deep
 from common.repair import parsed_json
 
 BODY_LIMIT = 2 * 1024 * 1024
 """The maximum body size in bytes, compressed or not. 5,000 points take about 0.6 MB."""
-_NO_BRACKETS = bytes(set(range(256)) - set(b'[]{}"\\'))
-# A translation table for `is_too_deep`. It maps opening brackets to +1 and closing brackets to -1,
-# as signed bytes, so that their running sum is the nesting depth.
-_STEPS = bytes.maketrans(b"[{]}", b"\1\1\xff\xff")
 # Read and discard an oversized body up to this many bytes before responding. If we closed the
 # connection while the client was still sending, it would see a connection reset instead of our
 # error.
 _DRAIN_LIMIT = 32 * 1024 * 1024
-DEPTH_LIMIT = 64
-"""The maximum nesting depth of JSON."""
 _GZIP = 16 + zlib.MAX_WBITS
 _LARGE = 64 * 1024
 """The size in bytes from which a body is parsed in a thread."""
@@ -136,24 +130,6 @@ def content_type(received: dict[bytes, bytes]) -> bytes:
     if kind == JSON_TYPE:
         return JSON_TYPE
     return kind.partition(b";")[0].strip().lower()
-
-
-def is_too_deep(text: bytes) -> bool:
-    """Return whether JSON text exceeds the depth limit. The result is undefined for invalid JSON.
-
-    This scans the brackets, which is faster than walking the parsed value: 1.5 ms instead of 2.4 ms
-    for 5,000 points, and 2 µs for ten. For comparison, orjson parses 5,000 points in 2.5 ms.
-    """
-    if len(text) <= 2 * DEPTH_LIMIT:
-        return False
-    brackets = text.translate(None, _NO_BRACKETS).replace(b'""', b"")
-    if b'"' in brackets:  # Some string contains a bracket or an escape, so strip all strings.
-        plain = text.replace(b"\\\\", b"").replace(b'\\"', b"").replace(b"\\", b"")
-        brackets = b"".join(plain.translate(None, _NO_BRACKETS).split(b'"')[::2])
-    if len(brackets) <= 2 * DEPTH_LIMIT:
-        return False
-    steps = memoryview(brackets.translate(_STEPS)).cast("b")
-    return max(accumulate(steps)) > DEPTH_LIMIT
 
 
 async def _read(receive: Receive, contents: Contents) -> bytes:

@@ -12,11 +12,12 @@ from api.catalogue.functions import Endpoint, Function
 from api.catalogue.sql import literal, quoted
 from api.rpc import query
 from api.rpc.allowance import Allowance
-from api.rpc.body import JSON_TYPE, is_too_deep, parsed
+from api.rpc.body import JSON_TYPE, parsed
 from api.rpc.preferences import Preferences
 from api.rpc.read import Asked
 from api.rpc.shape import Shape
 from api.shared.errors import RequestError
+from common.json_depth import is_too_deep
 
 _LOST_PLUS = re.compile(r"(?<=:\d\d)(\.\d+)? (?=\d\d(:?\d\d)?$)")
 _ONE_VALUE = "pgrst_scalar"

@@ -2,9 +2,9 @@
 
 from typing import Any, NamedTuple
 
-from api.rpc.body import is_too_deep
 from api.streams import codes
 from api.streams.codes import ClosedError
+from common.json_depth import is_too_deep
 from common.repair import parsed_json
 
 

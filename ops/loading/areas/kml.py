@@ -11,14 +11,17 @@ from typing import Any
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
+from ops.loading.areas import limits
 from ops.loading.crimes.formats import FileError
 
 # ArcGIS writes a shape's values only into an HTML table in its description.
 _TABLE_ROW = re.compile(r"<t[dh][^<>]*>([^<]+)</t[dh]>\s*<td[^<>]*>([^<]*)</td>", re.IGNORECASE)
+_OUTER_RINGS, _HOLES = "outerBoundaryIs/*/coordinates", "innerBoundaryIs/*/coordinates"
 
 
 def placemarks(text: str) -> Iterator[tuple[Any, dict[str, str]]]:
     """Yield each placemark's shape, which is None if it is unreadable, and its values."""
+    points = 0
     for folder in _parse(text).iter():
         folder_name = folder.findtext("name", "")
         for mark in folder.findall("Placemark"):
@@ -28,6 +31,8 @@ def placemarks(text: str) -> Iterator[tuple[Any, dict[str, str]]]:
                 values[html.unescape(heading).strip()] = html.unescape(value)
             for data in (*mark.iter("Data"), *mark.iter("SimpleData")):
                 values[data.get("name", "")] = data.findtext("value", data.text or "")
+            points += sum(map(_count_points, mark.iter("Polygon")))
+            limits.check_points(points)
             yield _shape(mark), values
 
 
@@ -49,14 +54,21 @@ def _parse(text: str) -> Element:
     return root
 
 
+def _count_points(polygon: Element) -> int:
+    """Count the points that `_shape` would build. Each outer ring gets a copy of all holes."""
+    outer, holes = polygon.findall(_OUTER_RINGS), polygon.findall(_HOLES)
+    own, shared = (sum(len(_tuples(ring)) for ring in rings) for rings in (outer, holes))
+    return own + len(outer) * shared
+
+
 def _shape(mark: Element) -> Any:
     import shapely
 
     try:
         polygons = [
-            shapely.Polygon(outer, _points(polygon, "innerBoundaryIs/*/coordinates"))
+            shapely.Polygon(outer, _points(polygon, _HOLES))
             for polygon in mark.iter("Polygon")
-            for outer in _points(polygon, "outerBoundaryIs/*/coordinates")
+            for outer in _points(polygon, _OUTER_RINGS)
         ]
         if polygons:
             return shapely.MultiPolygon(polygons)
@@ -67,6 +79,10 @@ def _shape(mark: Element) -> Any:
 
 def _points(element: Element, path: str) -> list[list[tuple[float, float]]]:
     """Return the points of each `coordinates` element at `path`, without their heights."""
-    texts = (" ".join((each.text or "").split()) for each in element.findall(path))
-    lines = ([point.split(",") for point in re.sub(" ?, ?", ",", text).split()] for text in texts)
+    lines = ([point.split(",") for point in _tuples(each)] for each in element.findall(path))
     return [[(float(x), float(y)) for x, y, *_ in line] for line in lines]
+
+
+def _tuples(coordinates: Element) -> list[str]:
+    """Return the text of each point, such as "-77.03,38.91,0"."""
+    return re.sub(" ?, ?", ",", " ".join((coordinates.text or "").split())).split()

@@ -4,10 +4,11 @@ import math
 from dataclasses import dataclass, field
 from typing import Any
 
+from ops.loading.areas import limits
 from ops.loading.crimes.formats import FileError
 
 NO_POLYGON = "it is a point or a line"
-_MOST_POINTS, _MOST_POINTS_IN_FILE = 1_000_000, 10_000_000
+_MOST_POINTS = 1_000_000
 _MOST_CROSSINGS, _MOST_CROSSINGS_IN_FILE = 1000, 20_000
 _LONGEST_OUTLINE = 500
 """The limit of an outline's length, in diagonals of its bounding box."""
@@ -39,8 +40,7 @@ def repair(shapes: Any) -> Outlines:
     """Make valid polygons of shapes in degrees. Raises FileError if the file exceeds a limit."""
     import shapely
 
-    if shapely.get_num_coordinates(shapes).sum() > _MOST_POINTS_IN_FILE:
-        raise FileError(f"has more than {_MOST_POINTS_IN_FILE:,} points: simplify its outlines")
+    limits.check_points(shapely.get_num_coordinates(shapes).sum())
     found, all_crossings = Outlines(), 0
     for row, shape in enumerate(shapes):
         if fault := _fault(shape):

@@ -10,7 +10,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from ops.loading.areas import kml
+from ops.loading.areas import kml, limits
 from ops.loading.crimes import files, geojson, kinds, layers, sources, tables
 from ops.loading.crimes.formats import FileError, plain
 from ops.loading.crimes.text import with_windows_1252
@@ -79,7 +79,7 @@ def read(source: layers.Source, layer: str | None, encoding: str | None) -> Laye
             if kind in _MARKS:
                 layers.copy_at_most(stream, whole := io.BytesIO(), most)
                 text, is_guessed = _decode(whole.getvalue(), encoding)
-                text = geojson.corrected(text) if kind == layers.GEOJSON else text
+                text = text if kind == _KML else _checked_json(text, kind)
                 stream = io.BytesIO(text.encode())
             if kind == _KML:
                 found = _read_kml(text, layer)
@@ -114,6 +114,14 @@ def _decode(data: bytes, encoding: str | None) -> tuple[str, bool]:
         return data.decode(encoding), False
     except (UnicodeError, LookupError):
         raise FileError(f"is not in {encoding}: name its encoding with --encoding") from None
+
+
+def _checked_json(text: str, kind: str) -> str:
+    """Return the JSON for GDAL to read. Raises FileError if it exceeds a limit."""
+    geojson.check_depth(text)
+    if kind == _TOPOJSON:
+        limits.check_topology(text)
+    return geojson.corrected(text) if kind == layers.GEOJSON else text
 
 
 def _read_kml(text: str, folder: str | None) -> Layer:

@@ -7,6 +7,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
+from common.json_depth import DEPTH_LIMIT, is_too_deep
 from ops.loading.crimes.formats import FileError
 
 _MARKS = re.compile(rb'"(?:(type)"\s*:\s*"Feature"|(geometry)"\s*:\s*[{n])')
@@ -57,3 +58,9 @@ def _rings(coordinates: list[Any], depth: int) -> Any:
         return [_rings(each, depth - 1) for each in coordinates]
     points = [(float(x), float(y)) for x, y, *_ in coordinates]
     return np.array(points * 4 if len(points) == 1 else points)  # GEOS cannot close one point.
+
+
+def check_depth(text: str) -> None:
+    """Raise FileError if JSON is nested so deeply that a parser could exhaust its stack."""
+    if is_too_deep(text.encode()):
+        raise FileError(f"has more than {DEPTH_LIMIT} levels of JSON: export it again")

@@ -14,10 +14,11 @@ from typing import Any
 import psycopg
 from psycopg.types.json import Json, Jsonb
 
+from common.system import edited_files
 from ops.database import risk
 from ops.loading import needs
 from ops.loading.crimes import files as crime_files
-from ops.loading.crimes import readings, staging
+from ops.loading.crimes import geojson, readings, staging
 from ops.loading.crimes.formats import (
     FileError,
     FormatName,
@@ -289,7 +290,10 @@ def _reading(
 
 def _read_json(path: Path) -> Any:
     try:
-        return json.loads(path.read_text("utf-8"))
+        geojson.check_depth(text := edited_files.read_text(path))
+        return json.loads(text)
+    except FileError as error:
+        raise OperatorError(f"{path.name} {error}") from error
     except ValueError as error:
         raise OperatorError(f"{path.name} is not a GeoJSON file: {error}") from error
 

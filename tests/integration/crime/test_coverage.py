@@ -9,6 +9,7 @@ import pytest
 from ops.database import risk
 from ops.loading.crimes.loading import Request, load
 from ops.loading.crimes.summary import Summary
+from ops.shared.errors import OperatorError
 from tests.support.postgres import owners_conninfo
 from tests.support.small_city import SIDE, SOUTH, STEP, WEST, build
 
@@ -42,6 +43,21 @@ def report(
     path.write_text("\n".join([HEADER, *rows]) + "\n")
     db.rollback()
     return load(owners_conninfo(db), path, Request("Small"))
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("[" * 100_000 + "]" * 100_000, "has more than 64 levels"),
+        ('{"type": "Polygon"', "is not a GeoJSON file"),
+    ],
+    ids=["deep", "cut off"],
+)
+def test_an_unreadable_boundary_is_named(city, tmp_path, text, problem):
+    (boundary := tmp_path / "force.json").write_text(text)
+    (path := tmp_path / "street.csv").write_text(HEADER)
+    with pytest.raises(OperatorError, match=f"force.json {problem}"):
+        load(owners_conninfo(city), path, Request("Small", coverage=boundary))
 
 
 def known_streets(db: psycopg.Connection) -> int:

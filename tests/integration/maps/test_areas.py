@@ -17,6 +17,8 @@ import pytest
 import shapely
 
 from common.system.paths import REPOSITORY
+from ops.loading.areas import reading
+from ops.loading.crimes.formats import FileError
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.shared import shared
 
@@ -240,6 +242,43 @@ PUBLISHED = {
         },
     },
 }
+
+
+def shared_arc():
+    shapes = [{"type": "Polygon", "arcs": [[~0]]}] * 1001
+    wards = {"type": "GeometryCollection", "geometries": shapes}
+    return json.dumps({"type": "Topology", "arcs": [square() * 2000], "objects": {"wards": wards}})
+
+
+def shared_holes():
+    ring = "<LinearRing><coordinates>{}</coordinates></LinearRing>".format
+    outer = f"<outerBoundaryIs>{ring('0,0 0,1 1,1 0,0')}</outerBoundaryIs>"
+    inner = f"<innerBoundaryIs>{ring('0,0 0,1 1,1 0,0 ' * 2500)}</innerBoundaryIs>"
+    return f"<kml><Placemark><Polygon>{outer * 1001}{inner}</Polygon></Placemark></kml>"
+
+
+@pytest.mark.parametrize(("name", "text"), [("a.topojson", shared_arc), ("a.kml", shared_holes)])
+def test_repeated_points_are_counted_before_they_are_built(tmp_path, name, text):
+    (path := tmp_path / name).write_text(text())
+    with pytest.raises(FileError, match="more than 10,000,000 points"):
+        reading.read(path, None, None)
+
+
+@pytest.mark.parametrize("levels", [900, 100_000])
+@pytest.mark.parametrize(
+    "begin",
+    [
+        '{"type": "Topology", "objects": {}, "arcs": ',
+        '{"type": "Topology", "arcs": [], "objects": {"a": {"type": "Polygon", "arcs": ',
+        '{"type": "Polygon", "coordinates": ',
+        '{"geometryType": "esriGeometryPolygon", "features": ',
+    ],
+)
+def test_deeply_nested_json_is_refused(run, tmp_path, begin, levels):
+    (path := tmp_path / "deep.json").write_text(
+        begin + "[" * levels + "]" * levels + "}" * (begin.count("{") - begin.count("}"))
+    )
+    assert "deep.json has more than 64 levels" in run("import", "areas", str(path), code=2)
 
 
 @pytest.mark.parametrize("name", PUBLISHED)

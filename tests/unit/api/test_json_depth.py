@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 import pytest
 
-from api.rpc.body import DEPTH_LIMIT, is_too_deep
+from common.json_depth import DEPTH_LIMIT, is_too_deep
 
 
 @pytest.fixture
