@@ -4,12 +4,12 @@ docs/how-to/add-a-language.md describes the files.
 """
 
 import re
-import tomllib
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from typing import Any
 
+from common.system import edited_files
 from common.system.paths import FILES
 
 FOLDER = FILES / "languages"
@@ -37,9 +37,7 @@ def read(name: str, folder: Path = FOLDER) -> dict[str, Texts]:
             raise LanguageError(f"Rename languages/{code} to a two-letter code, such as it.")
         file = f"{code}/{name}.toml"
         try:
-            found[code] = tomllib.loads((folder / file).read_text(encoding="utf-8-sig"))
-        except UnicodeDecodeError as error:
-            raise LanguageError(f"Cannot read languages/{file}: save it as UTF-8.") from error
+            found[code] = edited_files.read_toml(folder / file)
         except (OSError, ValueError) as error:
             raise LanguageError(f"Cannot read languages/{file}: {error}") from error
         if problem := next(_problems(name, "", found[code], found["en"]), None):

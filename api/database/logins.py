@@ -4,10 +4,9 @@ from contextlib import suppress
 from typing import Any
 
 import asyncpg
-from dotenv import dotenv_values
 
 from common.security import tls
-from common.settings import Settings, environment_file, sessions
+from common.settings import Settings, environment_file, file, sessions
 
 APPLICATION = "saferoute_api"
 """The name of our sessions in pg_stat_activity and in the server's log."""
@@ -26,8 +25,8 @@ async def connect(where: dict[str, Any]) -> asyncpg.Connection:
         return await asyncpg.connect(**where)
     except asyncpg.InvalidPasswordError:
         password = None
-        with suppress(OSError):
-            password = dotenv_values(environment_file()).get("SAFEROUTE_AUTHENTICATOR_PASSWORD")
+        with suppress(OSError, file.SettingsFileError):
+            password = file.read(environment_file()).get("SAFEROUTE_AUTHENTICATOR_PASSWORD")
         if password in (None, where["password"]):
             raise
     return await asyncpg.connect(**{**where, "password": password})

@@ -13,6 +13,7 @@ from pydantic import SecretStr, ValidationError, field_validator
 from common.providers import smtp
 from common.providers.gateways import CallingCode, Gateway, Name, Section, with_preset
 from common.settings.providers import Providers
+from common.system import edited_files
 from common.system.paths import HOME
 
 _RESERVED = ("twilio", "smtp", "outbox", "web_push", "fcm", "webhook", "ntfy", "telegram")
@@ -92,7 +93,7 @@ def check(settings: Providers) -> None:
 
 @cache
 def _read(path: Path) -> ProvidersFile:
-    document = tomllib.loads(path.read_text())
+    document = edited_files.read_toml(path)
     if not document.keys() <= {"sms", "email"}:
         raise ValueError("begin every entry with [[sms]] or [[email]]")
     sms = _entries(document, "sms", _sms_entry)

@@ -21,6 +21,7 @@ from common.settings.addresses import (
     host_and_port,
     key_address,
 )
+from common.settings.file import FileSettings, SettingsFileError
 from common.settings.issuers import OidcIssuer, merged
 from common.settings.own_servers import OwnServers, system_authorities
 from common.settings.processes import ProcessSettings
@@ -28,7 +29,7 @@ from common.settings.providers import Providers
 from common.system.paths import HOME, STATE
 
 
-class Settings(ProcessSettings, OwnServers, Providers):
+class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
     """All settings, including server addresses and credentials. No secret has a default."""
 
     database_hosts: str = Field(
@@ -367,6 +368,9 @@ def settings() -> Settings:
     """Return the cached settings. If they are invalid, print each problem and exit."""
     try:
         return Settings(_env_file=environment_file())  # type: ignore[call-arg]
+    except SettingsFileError as error:
+        print(f"saferoute: {error}", file=sys.stderr)
+        raise SystemExit(2) from None
     except ValidationError as error:  # Print our own message: pydantic's would show passwords.
         for wrong in error.errors(include_input=False, include_context=False):
             name = "".join(f"SAFEROUTE_{part.upper()}: " for part in map(str, wrong["loc"][:1]))

@@ -3,13 +3,14 @@
 import psycopg
 
 from common.security.tls import TlsError
+from common.settings.file import SettingsFileError
 from ops.shared import logins, upkeep
 from ops.shared.errors import OperatorError
 
 
 def explain(error: Exception) -> str | None:
     """Return the message for an expected error, or None for a bug, which needs its traceback."""
-    if isinstance(error, OperatorError | TlsError):
+    if isinstance(error, OperatorError | SettingsFileError | TlsError):
         return str(error)
     # psycopg counts a table's unfit state, such as a missing replica identity, as operational.
     if isinstance(error, psycopg.OperationalError) and error.sqlstate != "55000":

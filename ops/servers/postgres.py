@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from common.system import edited_files
 from ops.servers import private, programs, templates
 from ops.shared.errors import OperatorError
 
@@ -371,6 +372,6 @@ def following(primary: Server, password: str, name: str) -> dict[str, str]:
 def own_setting(servers: Path, name: str) -> str | None:
     """Return the whole number that the operator's file in `servers` sets, if it sets one."""
     path = servers / OWN_SETTINGS
-    text = path.read_text(errors="replace") if path.exists() else ""
+    text = edited_files.read_text(path) if path.exists() else ""
     found: list[str] = re.findall(rf"(?im)^\s*{name}[ \t=]+'?([0-9]+)", text)
     return found[-1] if found else None

@@ -15,6 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from common.system import edited_files
 from ops.servers import private, programs, templates
 from ops.servers.identity import Identity
 from ops.servers.waiting import wait
@@ -163,7 +164,7 @@ class RedisNode:
         last = "end-of-the-check"
         errors = subprocess.run(
             [program(), "-"],
-            input=f"{self.own_file.read_text()}\n{last}\n",
+            input=f"{edited_files.read_text(self.own_file)}\n{last}\n",
             capture_output=True,
             text=True,
             check=False,
@@ -176,7 +177,7 @@ class RedisNode:
 
     def _own_settings(self) -> dict[str, str]:
         """Parse the operator's file."""
-        lines = self.own_file.read_text().splitlines() if self.own_file else []
+        lines = edited_files.read_text(self.own_file).split("\n") if self.own_file else []
         try:
             found = [shlex.split(line) for line in lines if not line.lstrip().startswith("#")]
         except ValueError as error:

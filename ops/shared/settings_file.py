@@ -3,9 +3,8 @@
 import os
 from pathlib import Path
 
-from dotenv import dotenv_values
-
 from common.settings import Settings, environment_file, settings
+from common.settings import file as reader
 from ops.shared.errors import OperatorError
 
 _HOSTS = "SAFEROUTE_DATABASE_HOSTS"
@@ -54,10 +53,18 @@ def read_from(file: Path) -> None:
     settings.cache_clear()
 
 
-def known(file: Path) -> dict[str, str | None]:
-    """Return a settings file's values, or an empty dict if it cannot be read."""
-    return dotenv_values(file) if os.access(file, os.R_OK) else {}
+def known(file: Path) -> dict[str, str]:
+    """Return a settings file's values, or an empty dict if this user may not read it."""
+    return read(file) if os.access(file, os.R_OK) else {}
 
 
-def _differs(found: dict[str, str | None], name: str) -> bool:
+def read(file: Path) -> dict[str, str]:
+    """Return a file's settings, or none if it does not exist. A slip raises OperatorError."""
+    try:
+        return reader.read(file)
+    except reader.SettingsFileError as error:
+        raise OperatorError(str(error)) from None
+
+
+def _differs(found: dict[str, str], name: str) -> bool:
     return name in found and os.environ.get(name, found[name]) != found[name]

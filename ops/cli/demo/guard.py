@@ -10,6 +10,7 @@ from starlette.responses import PlainTextResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from common.settings import Settings, environment_file
+from common.settings.file import SettingsFileError
 from ops.shared.trial import is_trial
 
 NO_TRIAL = "The playground is off, because there is a public address or a real message provider."
@@ -54,5 +55,5 @@ def _is_still_trial() -> bool:
 def _describes_trial(file: Path, _content: bytes) -> bool:
     try:
         return is_trial(Settings(_env_file=file))  # type: ignore[call-arg]
-    except ValidationError:
+    except (ValidationError, SettingsFileError):
         return False

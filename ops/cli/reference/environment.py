@@ -16,6 +16,15 @@ Processes read their settings when they start, so
 [restart them](../how-to/upgrade.md#restart-processes-without-a-failed-call) after a change.
 A setting that is not in the environment is read from the file that `SAFEROUTE_ENV_FILE` names. By
 default that is `.local/saferoute.env`, which `make up` writes.
+
+Write each line of that file as `NAME='value'`. A value in single quotes arrives unchanged, except
+that `\\'` stands for a quote and `\\\\` for one backslash. In other values, `${NAME}` is replaced
+by that variable, which must be set. If a line cannot be read, commands and processes name it, and
+stop before they change anything.
+
+A byte order mark, Windows line ends and comments in another encoding do no harm here, nor in the
+providers file, the inventory, a language, or your own settings for PostgreSQL and Redis. But if a
+systemd unit names a file as its `EnvironmentFile`, save it without a byte order mark.
 """
 SUBJECTS = {
     "Address and web pages": (

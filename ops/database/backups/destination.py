@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from common.system import edited_files
 from common.system.paths import FILES
 from ops.servers import private, programs
 from ops.shared.errors import OperatorError
@@ -118,7 +119,7 @@ class Mirror:
         if key is None and not kept_key.exists():
             raise OperatorError(f"{url} needs --backup-ssh-key, a private key without a password")
         wanted = {
-            kept_key: (key or kept_key).read_text(errors="replace"),
+            kept_key: edited_files.read_text(key or kept_key),
             self.folder / "mirror.ssh": (
                 f"HostName {parts.hostname}\nUser {parts.username}\nPort {parts.port or 22}\n"
             ),

@@ -18,6 +18,7 @@ from typing import Any
 import psycopg
 
 from common.settings import Settings, settings
+from common.system import edited_files
 from ops.servers import postgres as cluster
 from ops.servers.folder_lock import locked
 from ops.shared.errors import OperatorError
@@ -257,7 +258,7 @@ class Repository:
         if given := ENVIRONMENT_OPTIONS.get(f"PGBACKREST_{name.upper().replace('-', '_')}"):
             return given
         try:
-            found = re.search(rf"^{name}=(.*)$", self.config.read_text(), re.MULTILINE)
+            found = re.search(rf"^{name}=(.*)$", edited_files.read_text(self.config), re.MULTILINE)
         except OSError as error:
             raise OperatorError(f"{self.config} cannot be read: {error.strerror}") from error
         if found:

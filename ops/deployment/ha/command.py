@@ -8,6 +8,7 @@ import typer
 from rich.table import Table
 
 from common.security import signing_keys
+from common.system import edited_files
 from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, startup, units
 from ops.deployment.ha.cluster import Cluster
 from ops.shared import public_address
@@ -100,7 +101,7 @@ def render(
             found.inventory, host, there, passwords, found.issued, found.alarm_calls
         )
         content |= units.render(found.inventory, host, there)
-        content[there.etc / "inventory.toml"] = place.File(inventory_file.read_text())
+        content[there.etc / "inventory.toml"] = place.File(edited_files.read_text(inventory_file))
         if host in found.inventory.serving:
             for key in (out / "keys").glob("*.jwk"):
                 known = place.File(key.read_text(), "saferoute", 0o600)

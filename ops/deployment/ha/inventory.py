@@ -1,7 +1,6 @@
 """The inventory: a TOML file that lists a cluster's hosts."""
 
 import re
-import tomllib
 from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
@@ -18,6 +17,7 @@ from pydantic import (
 )
 
 from common.settings import Settings
+from common.system import edited_files
 from common.system.paths import FILES
 from ops.servers.counts import Budget, Counts, fitting
 from ops.servers.nginx import is_usable_proxy
@@ -236,13 +236,11 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
 def read(path: Path) -> Inventory:
     """Read an inventory file. Raise OperatorError if it is invalid."""
     try:
-        found = Inventory.model_validate(tomllib.loads(path.read_text("utf-8-sig")))
+        found = Inventory.model_validate(edited_files.read_toml(path))
     except OSError as error:
         raise OperatorError(
             f"The inventory {path} cannot be read: {error.strerror}. Check --inventory."
         ) from error
-    except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
-        raise OperatorError(f"The inventory {path} is not valid TOML: {error}") from error
     except ValidationError as error:
         first = error.errors()[0]
         where = ".".join(str(part) for part in first["loc"])
@@ -251,6 +249,8 @@ def read(path: Path) -> Inventory:
             f"The inventory {path} is invalid (deploy/ha/inventory.toml is an example): "
             f"{f'{where}: ' if where else ''}{said}"
         ) from error
+    except ValueError as error:
+        raise OperatorError(f"The inventory {path} is not valid TOML: {error}") from error
     if found.is_scaled:
         found.budget.check(f"under [postgresql] in {path}")
     return found

@@ -7,6 +7,7 @@ from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 from secrets import token_urlsafe
 
+from common.system import edited_files
 from ops.database.backups import passphrase
 from ops.database.backups.pgbackrest import Repository
 from ops.servers import private
@@ -39,7 +40,7 @@ def known(folder: Path) -> Secrets:
     """Read the secrets from a folder, generating and saving any that are missing."""
     path = folder / _NAME
     try:
-        given = json.loads(path.read_text()) if path.exists() else {}
+        given = json.loads(edited_files.read_text(path)) if path.exists() else {}
         found = {name: str(given[name]) for name in _names() if name in given}
     except (ValueError, TypeError) as error:
         raise OperatorError(

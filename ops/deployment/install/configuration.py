@@ -1,18 +1,17 @@
 """The settings that `saferoute install` derives from its URLs, and the file that keeps them."""
 
-import io
 import os
+import re
 import secrets
 from collections.abc import Mapping
 from pathlib import Path
 from typing import get_args
 
 import psycopg
-from dotenv import dotenv_values
-from dotenv.parser import parse_stream
 from pydantic import ValidationError
 
 from common.settings import Settings, settings
+from common.settings.file import statements
 from common.settings.own_servers import RedisUrl, SslMode
 from ops.deployment.install import needs
 from ops.servers import private
@@ -106,11 +105,10 @@ def write(file: Path, chosen: Mapping[str, str]) -> None:
     """
     lines = {f"SAFEROUTE_{name.upper()}": _line(name, value) for name, value in chosen.items()}
     kept = []
-    for binding in parse_stream(io.StringIO(file.read_text() if file.exists() else "")):
-        text = binding.original.string
-        if binding.key in lines:
-            text = text[: len(text) - len(text.lstrip())] + lines.pop(binding.key)
-        elif f"{binding.key}".removeprefix("SAFEROUTE_").lower() in chosen:
+    for text, key, _ in statements(file):
+        if key in lines:
+            text = text[: len(text) - len(text.lstrip())] + lines.pop(key)
+        elif f"{key}".removeprefix("SAFEROUTE_").lower() in chosen:
             # Drop any further assignment to a setting that we have written, because it would
             # override our value.
             continue
@@ -127,17 +125,17 @@ def is_writable(path: Path) -> bool:
 
 
 def _line(name: str, value: str) -> str:
-    """Format an assignment that python-dotenv and systemd parse identically."""
+    """Format an assignment that we and systemd parse identically."""
     if not value:
         return ""
     key, escaped = f"SAFEROUTE_{name.upper()}", value.replace("\\", "\\\\").replace('"', '\\"')
-    line = f'{key}="{escaped}"\n' if {"'", "\\"} & set(value) else f"{key}='{value}'\n"
-    if dotenv_values(stream=io.StringIO(line)) != {key: value} or "\n" in value:
+    needs_double_quotes = bool({"'", "\\"} & set(value))
+    if {"\n", "\r"} & set(value) or (needs_double_quotes and re.search(r"\$\{.*\}", value)):
         raise OperatorError(
-            f"{key} contains ${{...}} or a line break, which a settings file cannot hold. Choose "
-            "another value."
+            f"{key} contains a line break, or ${{...}} beside a quote or a backslash, which a "
+            "settings file cannot hold. Choose another value."
         )
-    return line
+    return f'{key}="{escaped}"\n' if needs_double_quotes else f"{key}='{value}'\n"
 
 
 def _from_database_url(url: str) -> dict[str, str]:

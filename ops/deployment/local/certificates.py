@@ -17,6 +17,7 @@ from pathlib import Path
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
+from common.system import edited_files
 from ops.deployment.local.profile import Profile
 from ops.deployment.local.public import Https, Public
 from ops.servers import private
@@ -61,7 +62,7 @@ def read(folder: Path, host: str) -> tuple[str, str]:
     """
     chain_file, key_file = (folder / name for name in FILES)
     try:
-        chain, key = chain_file.read_text(), key_file.read_text()
+        chain, key = edited_files.read_text(chain_file), edited_files.read_text(key_file)
         leaf = x509.load_pem_x509_certificates(chain.encode())[0]
         public_key = load_pem_private_key(key.encode(), None).public_key()
     except OSError as error:

@@ -44,8 +44,13 @@ class Choices:
         for path in (self.ssh_key, self.from_backup):
             if path and not path.is_file():
                 raise OperatorError(f"{path} is not a file. Check the path.")
-        line = f"\n{destination.SETTING}=".encode()
-        if self.from_backup and line not in b"\n" + self.from_backup.read_bytes():
+        try:
+            old = environment.read(self.from_backup) if self.from_backup else {}
+        except OperatorError as error:
+            raise OperatorError(
+                f"--from-backup needs the saferoute.env of a server. {error}"
+            ) from None
+        if self.from_backup and destination.SETTING not in old:
             raise OperatorError(
                 f"{self.from_backup} names no backup destination. --from-backup needs the "
                 "saferoute.env of a server that was set up with --backup-to."

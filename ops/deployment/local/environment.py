@@ -8,7 +8,6 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import typer
-from dotenv import dotenv_values
 
 from common.settings import settings
 from ops.database.backups import archiving, destination
@@ -17,6 +16,7 @@ from ops.deployment.local import public, scaling
 from ops.servers import postgres as cluster
 from ops.servers import private
 from ops.shared.errors import OperatorError
+from ops.shared.settings_file import read as read
 from ops.shared.trial import is_reached_by_others
 
 _SECRETS = (
@@ -40,11 +40,6 @@ stand-in (mock) AI provider.
 _PASSPHRASE = "SAFEROUTE_BACKUP_PASSPHRASE"  # noqa: S105
 _PROXIES = "SAFEROUTE_TRUSTED_PROXIES"
 _MODELS = "SAFEROUTE_AI_PROVIDER"
-
-
-def read(path: Path) -> dict[str, str]:
-    """Return the file's settings, or an empty dict if it does not exist."""
-    return {key: value or "" for key, value in dotenv_values(path).items()}
 
 
 def settle(path: Path, *, must_start: bool = False) -> dict[str, str]:
