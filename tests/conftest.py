@@ -61,6 +61,7 @@ TESTS = Path(__file__).parent
 LONG = (
     *("contract", "contract/pages", "washington", "life_cycle", "releases", "profile", "install"),
     *("dba/test_peculiar_database.py", "sql/test_pgtap.py", "growth/test_growth.py"),
+    "growth/test_locks.py",
 )
 """The xdist groups that take longest."""
 SHARING = ("contract", "ha", "install", "life_cycle", "manual", "profile")

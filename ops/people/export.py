@@ -19,7 +19,6 @@ from psycopg.rows import dict_row
 
 from ops.database.partitions import archive, repartition
 from ops.people import archives as person_archives
-from ops.people import proof
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
@@ -28,6 +27,7 @@ select d.relation::text, d.name, d.has_geometry, d.description, d.fields, u.user
 from core.describe_user_data() as d inner join core.user_data as u on u.relation = d.relation
 order by u.erase_order desc
 """
+_TABLES = "select relation::text, leaf::text from core.tables_to_export(%s)"
 _ROWS = "select core.export_user_data(%s::regclass, %s, %s, %s)"
 _BATCH = 2000
 _ARCHIVE_FIELD = "The archive the row stands in; null where it stands in the database."
@@ -125,7 +125,8 @@ def _write_tables(
 ) -> list[dict[str, Any]]:
     with connection.cursor(row_factory=dict_row) as cursor:
         described = cursor.execute(_DESCRIBE).fetchall()
-    standing = [Source(relation, leaf, None) for leaf, _, relation in proof.tables(connection)]
+    tables = connection.execute(_TABLES, [user_id])
+    standing = [Source(relation, leaf, None) for relation, leaf in tables]
     sources = [*standing, *archived]
     with progress() as bars:
         task = bars.add_task("Tables read", total=len(sources))

@@ -30,6 +30,25 @@ MAY_GROW: dict[str, tuple[str, str]] = {
 }
 """For each work, the tables that are left out of its comparison, and why."""
 
+OPENS_ALL_REGIONS = {
+    "tasks.sweep_journeys": "It serves everybody's walks with one kept plan for today's leaves.",
+}
+"""The calls that may lock the leaves of other regions, and why."""
+
+LOCKS_MORE = {
+    **dict.fromkeys(
+        ("auth.empty_account", "tasks.continue_deletions"),
+        "It visits every table of personal data, and her leaf of each day on which she walked.",
+    ),
+    **dict.fromkeys(
+        ("api.operator_concerns", "api.operator_partitions", "tasks.note_concerns"),
+        "It counts the rows in the default leaf of each period.",
+    ),
+    "core.rebuild_city_risk": "It reads the city's leaf of every month.",
+    "tasks.tidy": "It visits every table that has a retention.",
+}
+"""The work that may lock three times as many relations as a call, and why."""
+
 WRITES_NOTHING = {
     *("api.operator_concerns", "auth.check_kept_address", "auth.preview_undo"),
     *("tasks.vacuum_holders", "tasks.wait_for_task"),

@@ -13,7 +13,7 @@ import pytest
 from ops.servers import nodes
 from tests.growth import errands, evening, night
 from tests.growth.allowances import EVERYTHING, MAY_GROW, NOT_MEASURED, SCHEDULED, WRITES_NOTHING
-from tests.growth.town import MeteredTown, Veteran
+from tests.growth.town import ENTRY_POINTS, MeteredTown, Veteran
 from tests.life_cycle.walker import password_hash
 from tests.support import aged, demo_city
 from tests.support.command import owners_environment
@@ -45,16 +45,6 @@ SETTINGS = OPTIONS | {
     # The counters of a transaction leave out its parallel workers.
     "max_parallel_workers_per_gather": "0",
 }
-ENTRY_POINTS = """
-select n.nspname || '.' || p.proname from pg_proc as p
-inner join pg_namespace as n on n.oid = p.pronamespace
-where p.prorettype <> 'trigger'::regtype and (
-    n.nspname in ('api', 'auth', 'live', 'tasks', 'tiles')
-    or n.nspname = 'core' and has_function_privilege('authenticator', p.oid, 'execute')
-)
-union all
-select 'api.' || viewname from pg_views where schemaname = 'api'
-"""
 
 
 @pytest.fixture(scope="module")

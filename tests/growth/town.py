@@ -12,6 +12,16 @@ from tests.life_cycle.town import Catalogue, Town
 from tests.life_cycle.walker import Walker
 from tests.support import aged
 
+ENTRY_POINTS = """
+select n.nspname || '.' || p.proname from pg_proc as p
+inner join pg_namespace as n on n.oid = p.pronamespace
+where p.prorettype <> 'trigger'::regtype and (
+    n.nspname in ('api', 'auth', 'live', 'tasks', 'tiles')
+    or n.nspname = 'core' and has_function_privilege('authenticator', p.oid, 'execute')
+)
+union all
+select 'api.' || viewname from pg_views where schemaname = 'api'
+"""
 _WARM_UPS = 5
 """PostgreSQL may switch to a generic plan at a statement's sixth run, as it will in production."""
 _SLOW = ("api.help_nearby", "api.operator_partitions", "tasks.note_counters")
@@ -62,6 +72,11 @@ class MeteredTown(Town):
         function, statement = self.functions[name], self.statement(name, arguments, user_id)
         if name.startswith(("api.operator_", "api.incidents_to", "api.decide_")):
             statement = statement.replace('"authenticated"', '"web_operator"')
+        result = self.execute(name, statement, is_kept=is_kept)
+        return json.loads(result) if result and function.returns_json else result
+
+    def execute(self, name: str, statement: str, *, is_kept: bool) -> Any:
+        """Run the statement of a call after a warm-up, and record its cost."""
         while self._runs[name] < (0 if name in _SLOW else _WARM_UPS):
             with self.database.transaction(force_rollback=True):
                 self.database.execute(statement)
@@ -72,9 +87,10 @@ class MeteredTown(Town):
             cursor.nextset()
             (result,) = cursor.fetchone() or (None,)
             (is_refused,) = self.column(_REFUSAL)
-        has_worked = cost.written.total() > 0 if function.is_writer else result not in _NOTHING
+        is_writer = self.functions[name].is_writer
+        has_worked = cost.written.total() > 0 if is_writer else result not in _NOTHING
         self.record(name, cost, has_worked=has_worked and not is_refused)
-        return json.loads(result) if result and function.returns_json else result
+        return result
 
     def record(self, name: str, cost: Cost, *, has_worked: bool) -> None:
         self.costs[name, self.scene].append(cost)

@@ -4,11 +4,14 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 set work_mem = '64MB'
 as $$
+declare
+    v_cells constant text[] := core.geohash_cover(p_box, 5, 4096);
 begin
     return query
     select st_point(avg(p.lon), avg(p.lat), 4326), count(*)
     from (
-        select st_x(d.geom) as lon, st_y(d.geom) as lat from core.crime_data as d where d.source = p_source and d.geom && p_box
+        select st_x(d.geom) as lon, st_y(d.geom) as lat from core.crime_data as d
+        where d.source = p_source and d.geom && p_box and (v_cells is null or d.cell = any(v_cells))
         union all
         -- A dry run has not stored its rows.
         select st_x(c.geom), st_y(c.geom) from core.crime_candidates as c

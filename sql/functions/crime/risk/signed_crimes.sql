@@ -7,6 +7,8 @@ as $$
 select 1, d.occurred_at, d.time_precision, d.category, d.geom, d.source = 'people', d.source
 from core.crime_data as d
 where p_change_ids is null and d.geom operator(public.&&) p_area
+    -- The planner computes the cells, and then opens no other region's leaves.
+    and d.cell = any(core.geohash_cover(p_area, 5, 100000))
 union all
 -- Cancel out the changes that are still queued in core.crime_changes. core.crime_data above already includes them, and
 -- a later refresh will apply them, so they would be counted twice.

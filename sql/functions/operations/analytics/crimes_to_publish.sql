@@ -15,7 +15,8 @@ declare
     v_since constant timestamptz := (lower(p_days) - interval '1 s') at time zone v_zone;
     v_until constant timestamptz := upper(p_days) at time zone v_zone;
     v_reach constant geometry := core.public_reach(p_city);
-    v_cells constant text[] := core.geohash_cover((core.stored_crime_bounds(v_reach, v_until, v_zone)).box, 5, 4096);
+    v_box constant geometry := (core.stored_crime_bounds(v_reach, v_until, v_zone)).box;
+    v_cells constant text[] := core.geohash_cover(v_box, 5, 4096);
     v_neighbours constant geometry[] := array(
         select core.public_reach(c) from core.cities as c
         where c.city_id <> p_city.city_id and core.public_reach(c) && v_reach
@@ -32,6 +33,8 @@ begin
         from core.crime_data as d
         cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, v_zone) as s
         where d.occurred_at >= v_since and d.occurred_at < v_until and (v_cells is null or d.cell = any(v_cells))
+            -- Other cities may share these leaves, and the spatial index skips their crimes.
+            and d.geom && v_box
             and p_days @> (d.occurred_at at time zone v_zone) and d.source <> 'people' and not s.is_hidden
     )
 

@@ -1,6 +1,8 @@
 create or replace function ops.erase_removed_journey(p_journey_id uuid) returns void
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
+-- A generic plan for deleting the positions would open every leaf, while the walker is locked.
+set plan_cache_mode = 'force_custom_plan'
 as $$
 declare
     v_journey core.journeys;

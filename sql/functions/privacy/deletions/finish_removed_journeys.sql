@@ -9,11 +9,11 @@ begin
     -- Delete from each leaf directly, because a delete on core.journey_points would miss daily partitions that are
     -- detached or were restored as separate tables.
     for v_leaf in
-        select t.leaf from core.user_tables() as t
-        where t.relation = 'core.journey_points'::regclass and exists (
-            select from core.removed_journeys as r
-            where r.journey_id = any(p_journey_ids) and r.walked && tstzrange(t.lower_bound, t.upper_bound)
-        )
+        select t.leaf
+        from core.user_tables((
+            select coalesce(range_agg(r.walked), '{}') from core.removed_journeys as r where r.journey_id = any(p_journey_ids)
+        )) as t
+        where t.relation = 'core.journey_points'::regclass
     loop
         execute format('delete from only %s where journey_id = any($1)', v_leaf) using p_journey_ids;
     end loop;

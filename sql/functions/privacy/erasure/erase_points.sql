@@ -11,23 +11,8 @@ begin
     if not exists (select from core.journeys as j where j.user_id = p_user_id) then
         return;
     end if;
-    -- Visit only the leaf partitions that overlap the days and geohash cells of the user's journeys. Within a
-    -- partition, the primary key finds the rows by journey_id.
-    for v_place in
-        select t.leaf, array_agg(j.journey_id) as journeys
-        from core.user_tables() as t
-        inner join core.journeys as j
-            on j.user_id = p_user_id
-            and j.points_from < coalesce(t.upper_bound, 'infinity')
-            and j.points_until > coalesce(t.lower_bound, '-infinity')
-            and (t.lower_cell is null or exists (
-                select from unnest(j.cells) as u (cell)
-                where u.cell collate "C" >= t.lower_cell collate "C" and u.cell collate "C" < t.upper_cell collate "C"
-            ))
-        where t.relation = 'core.journey_points'::regclass
-        group by t.leaf, t.lower_bound
-        order by t.lower_bound, t.leaf
-    loop
+    -- Within a leaf, the primary key finds the rows by journey_id.
+    for v_place in select w.leaf, w.journeys from core.walked_leaves(p_user_id) as w order by w.lower_bound, w.leaf loop
         execute format(
             'delete from only %1$s where ctid = any(array('
             'select ctid from only %1$s where journey_id = any($1) and user_id = $2 limit $3))',

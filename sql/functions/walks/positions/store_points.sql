@@ -46,23 +46,7 @@ begin
             ) as newest,
             min(s.battery_pct) as least_battery_pct
         into v_stored from stored as s;
-        -- Many phones report only whole seconds, so two different positions can have the same timestamp. Store the
-        -- second one with a timestamp some microseconds later. The offset is a hash of the position, so that a repeated
-        -- upload gets the same timestamp and is recognised as a duplicate.
-        insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom, speed_mps, accuracy_m, battery_pct)
-        select
-            s.journey_id, s.recorded_at + (1 + (hashtext(st_astext(s.geom)) & 8191)) * interval '1 microsecond', s.cell, s.user_id,
-            s.geom, s.speed_mps, s.accuracy_m, s.battery_pct
-        from core.storable_points(p_user_id, p_journey_id, p_points, p_since, p_until, p_near) as s
-        cross join lateral (
-            select p.geom from core.journey_points as p
-            where p.journey_id = p_journey_id and p.recorded_at = s.recorded_at and p.cell = s.cell
-            -- OFFSET 0 forces one index lookup per point. An ordinary join would read every partition.
-            offset 0
-        ) as first
-        where (st_x(first.geom), st_y(first.geom)) <> (st_x(s.geom), st_y(s.geom))
-        on conflict do nothing;
-        get diagnostics v_beside = row_count;
+        v_beside := core.store_points_beside(p_user_id, p_journey_id, p_points, p_since, p_until, p_near);
     end;
 
     if v_stored.points > 0 then
