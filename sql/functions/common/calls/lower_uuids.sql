@@ -1,12 +1,20 @@
 create or replace function core.lower_uuids(p_text text) returns text
-language sql immutable parallel safe security invoker
+-- An SQL function would be planned at every call, although most texts have nothing to lower.
+language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select coalesce(string_agg(p.before || lower(coalesce(p.id[1], '')), '' order by p.nth), p_text)
-from (values ('(?i)[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}')) as u (pattern),
-    rows from (regexp_split_to_table(p_text, u.pattern), regexp_matches(p_text, u.pattern, 'g'))
-    with ordinality as p (before, id, nth)
-where octet_length(p_text) <= 100000 and p_text ~ '[A-F]'
+declare
+    c_uuid constant text := '(?i)[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
+begin
+    if octet_length(p_text) > 100000 or p_text !~ '[A-F]' or p_text !~ c_uuid then
+        return p_text;
+    end if;
+    return (
+        select string_agg(p.before || lower(coalesce(p.id[1], '')), '' order by p.nth)
+        from rows from (regexp_split_to_table(p_text, c_uuid), regexp_matches(p_text, c_uuid, 'g'))
+            with ordinality as p (before, id, nth)
+    );
+end
 $$;
 
 comment on function core.lower_uuids(text) is
