@@ -5,7 +5,7 @@ create or replace function api.crimes_near(
     since timestamptz default null,
     until timestamptz default null
 ) returns json
-language sql stable parallel safe security definer
+language sql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select core.crimes_near(

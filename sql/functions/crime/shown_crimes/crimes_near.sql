@@ -1,7 +1,7 @@
 create or replace function core.crimes_near(
     p_position geometry, p_radius_m float8, p_since timestamptz, p_until timestamptz
 ) returns json
-language plpgsql stable parallel safe security invoker
+language plpgsql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set jit = 'off'
@@ -13,11 +13,6 @@ declare
     v_until timestamptz := least(p_until, upper(v_period));
     v_since timestamptz := greatest(coalesce(p_since, core.covered_year(v_city, v_until)), lower(v_period));
     v_people_until timestamptz := greatest(v_until, coalesce(p_until, now()));
-    v_stored_until timestamptz;
-    v_near geometry;
-    v_box geometry;
-    v_cells text[];
-    v_reported timestamptz[];
     v_features text[];
     v_centre constant geography := p_position::geography;
     v_classes constant jsonb := (select jsonb_object_agg(c.category, c.offence_class) from core.crime_categories as c);
@@ -27,19 +22,6 @@ begin
     elsif p_since > p_until then
         perform core.fail('SR018', 'The time "since" must not be after the time "until".');
     end if;
-    v_near := core.expand_metres(p_position, p_radius_m);
-    select b.box, b.until into v_box, v_stored_until
-    from core.stored_crime_bounds(v_near, v_until, v_city.time_zone) as b;
-    v_cells := core.geohash_cover(v_box);
-    -- Look up the exact times of users' incident reports that are newer than the police data. The main query can then
-    -- skip all later monthly partitions that hold no such report.
-    v_reported := array(
-        select k.occurred_at from core.crime_key as k
-        where k.source = 'people' and k.published_at >= greatest(v_since, v_until) and k.cell = any(v_cells)
-            and k.published_at < (select b.until from core.stored_crime_bounds(v_box, v_people_until, v_city.time_zone) as b)
-    );
-    -- Use null if there are no reports. With an empty array, the planner would open the partition of every month.
-    v_reported := nullif(v_reported, '{}');
     v_features := array(
         -- Build the JSON by concatenation, because json_build_object looks up the type of every key and value in every row.
         select concat(
@@ -49,25 +31,15 @@ begin
             ',"offence_class":', v_classes -> n.category,
             ',"occurred_at":', to_json(n.occurred_at),
             ',"time_precision":', to_json(n.time_precision),
-            ',"reported_by":', case when n.source = 'people' then '"people"' else '"police"' end, '}}'
+            ',"reported_by":"', n.reported_by, '"}}'
         )
         from (
-            select
-                d.source, d.category, s.geom, s.occurred_at, s.time_precision,
-                st_distance(s.geom::geography, v_centre) as distance_m
-            from core.stored_crimes(v_box, v_cells, v_since, v_stored_until, v_reported) as d
-            cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, v_city.time_zone) as s
-            -- The bounds on the stored time and position are deliberately too wide: only the coarsened values from
-            -- core.shown_crime decide which crimes are returned.
-            where not s.is_hidden
-                -- Most of the crimes in the wider box are outside the radius, and this test is cheaper than the distance.
-                and s.geom && v_near
-                and s.occurred_at >= v_since
-                and s.occurred_at < case when d.source = 'people' then v_people_until else v_until end
+            select s.*, st_distance(s.geom::geography, v_centre) as distance_m
+            from core.shown_crimes(v_city, core.expand_metres(p_position, p_radius_m), v_since, v_until, v_people_until) as s
             offset 0 -- This optimiser fence stops each distance from being computed twice.
         ) as n
         where n.distance_m <= p_radius_m and v_classes ? n.category
-        order by n.distance_m, n.occurred_at desc, n.source, n.category, n.time_precision, n.geom
+        order by n.distance_m, n.occurred_at desc, n.reported_by, n.category, n.time_precision, n.geom
         limit v_most + 1
     );
     return json_build_object(

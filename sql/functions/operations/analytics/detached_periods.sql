@@ -21,4 +21,4 @@ $$;
 comment on function analytics.detached_periods() is
 'Returns the starts of the partitions that have been detached or dropped since their crimes were published. The views '
 'leave those crimes out.';
-grant execute on function analytics.detached_periods() to analyst;
+grant execute on function analytics.detached_periods() to analyst, saferoute_api;

@@ -41,8 +41,8 @@ create table if not exists core.crime_key (
 comment on table core.crime_key is 'One row per crime, with the partition keys of its current version in core.crime_data. This table''s primary key keeps crimes unique. core.crime_data cannot do that itself, because a unique index on a partitioned table must include the partition keys.';
 comment on column core.crime_key.published_at is 'When the crime was reported, or when it occurred if the publisher gives no report date. An imported file replaces the stored crimes of the months that it covers, and this column determines a crime''s month.';
 comment on column core.crime_key.line_number is 'The crime''s line in the file that brought it, if known.';
--- core.crimes_near looks up users' reports by time.
-create index if not exists crime_key_reported on core.crime_key (published_at) where source = 'people';
+-- core.shown_crimes looks up users' reports by place and time.
+create index if not exists crime_key_reported_in on core.crime_key (cell, published_at) where source = 'people';
 -- A small import finds the crimes of its months and of its ids (core.publishers_id) without reading the others.
 create index if not exists crime_key_published on core.crime_key (source, published_at);
 create index if not exists crime_key_publishers_id on core.crime_key (

@@ -13,6 +13,7 @@ from core.published_crimes as c
 -- The planner expects nearly all rows to pass this test. With `<> all`, it would guess that ten months are detached.
 where nullif(c.period_start = any((select analytics.detached_periods())::timestamptz[]), true) is not null;
 comment on view core.analysts_crimes is 'The rows of core.published_crimes, without the months that pg_partman or a DBA has detached or dropped since. All readers use this view.';
+grant select on core.analysts_crimes to saferoute_api;
 
 create or replace trigger _200_publish_inserted after insert on core.crime_data
 referencing new table as changed
