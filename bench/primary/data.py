@@ -30,8 +30,10 @@ where lower_bound = current_date
 _MIDDLE = "select st_x(c), st_y(c) from core.cities, st_centroid(walkable_bounds) as c"
 _REGIONS = """
 insert into core.regions (prefix, label)
-select unnest(core.geohash_cover(st_expand(walkable_bounds, %s), 4)), name from core.cities
-on conflict do nothing
+select distinct prefix, name
+from core.cities, unnest(core.geohash_cover(st_expand(walkable_bounds, %s), 4)) as cell,
+    core.new_region_for(cell) as prefix
+where prefix is not null
 """
 _DAY = """
 select core.make_period(

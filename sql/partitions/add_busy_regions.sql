@@ -3,19 +3,10 @@ language sql volatile strict security invoker
 set search_path = core, public, pg_temp
 as $$
 with homeless as (
-    -- For each cell, choose the shortest geohash prefix (three to five characters) that overlaps no existing region.
-    -- Short prefixes are large areas, so even crime data for a whole county needs only a few leaf partitions.
     select p.prefix, sum(u.row_count) as row_count
     from unnest(p_cells, p_rows) as u (cell, row_count)
-    cross join lateral (
-        select left(u.cell, n) as prefix
-        from generate_series(3, 5) as n
-        where not exists (
-            select from core.regions as r where starts_with(r.prefix, left(u.cell, n)) or starts_with(u.cell, r.prefix)
-        )
-        order by n
-        limit 1
-    ) as p
+    cross join lateral core.new_region_for(u.cell) as p (prefix)
+    where p.prefix is not null
     group by p.prefix
 ),
 added as (

@@ -13,4 +13,4 @@ $$;
 
 comment on function core.city_regions(regclass) is
 'Returns the regions that get a leaf before they have rows. For positions these are the regions of the cities'' maps, '
-'unless they have been split. Crimes need none, because an import makes their leaves.';
+'except single cells, of which a city has many. Crimes need none, because an import makes their leaves.';

@@ -14,14 +14,16 @@ select
 from core.partition_sets as s
 cross join lateral core.periods(s.parent) as p
 cross join lateral (
-    select array_agg(l.leaf order by l.lower_cell) as leaves, count(*) as children
+    select
+        array_agg(l.leaf order by l.lower_cell) as leaves,
+        count(*) filter (where l.lower_cell = any(core.child_prefixes(p_prefix))) as children
     from core.leaves(p.period) as l
-    where l.lower_cell = any(core.child_prefixes(p_prefix))
+    where starts_with(l.lower_cell, p_prefix) and l.lower_cell <> p_prefix
 ) as o
 inner join lateral core.leaves(p.period) as d on d.lower_cell is null
-where o.children > 0
+where o.leaves is not null
 order by s.parent::text, p.lower_bound
 $$;
 
 comment on function core.merge_plan(text) is
-'Returns the work needed to merge the child prefixes of this geohash prefix into one region. There is one row for each time partition that has leaf partitions for those children, with the leaf partitions that the merged partition would replace.';
+'Returns the work needed to merge the regions within this geohash prefix into one. There is one row for each time partition that has leaf partitions for those regions, with the leaf partitions that the merged partition would replace.';

@@ -4,7 +4,7 @@ language plpgsql stable strict security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_children constant text [] := core.child_prefixes(p_prefix);
+    v_children text [];
     v_in_use text [];
     v_expected text [];
     v_leaf regclass;
@@ -12,12 +12,13 @@ declare
 begin
     for parent in select s.parent from core.partition_sets as s order by s.parent::text loop
         v_in_use := core.prefixes_in_use(parent);
-        for period, lower_bound, v_leaf, v_default, v_expected in
+        for period, lower_bound, v_leaf, v_default, v_children, v_expected in
             select
-                p.period, p.lower_bound, l.leaf, d.leaf as default_leaf,
-                case when d.leaf is null then v_children when p.upper_bound > now() then v_in_use end
+                p.period, p.lower_bound, l.leaf, d.leaf as default_leaf, c.children,
+                case when d.leaf is null then c.children when p.upper_bound > now() then v_in_use end
             from core.periods(parent) as p
-            inner join lateral core.leaves(p.period) as l on l.lower_cell = p_prefix
+            inner join lateral core.leaves(p.period) as l on starts_with(p_prefix, l.lower_cell)
+            cross join lateral core.split_prefixes(l.lower_cell, p_prefix) as c (children)
             left join lateral core.leaves(p.period) as d on d.lower_cell is null
             order by p.lower_bound
         loop
@@ -38,6 +39,6 @@ end
 $$;
 
 comment on function core.split_plan(text) is
-'Returns the periods that have a leaf for this geohash prefix, each with the leaves to replace and the child prefixes '
-'that get a leaf. These are the children with rows in that period, and, unless it is over, those with recent rows. '
+'Returns the periods in which one leaf holds this geohash prefix, each with the leaves to replace and the prefixes '
+'that get a leaf. These are the parts with rows in that period, and, unless it is over, those with recent rows. '
 'Call core.split_region first.';

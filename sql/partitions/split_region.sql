@@ -3,12 +3,13 @@ language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_label text;
+    v_region core.regions;
 begin
     perform core.check_prefix(p_prefix, 4);
-    delete from core.regions as r where r.prefix = p_prefix returning r.label into v_label;
+    delete from core.regions as r where starts_with(p_prefix, r.prefix) returning r.* into v_region;
     if found then
-        insert into core.regions (prefix, label) select u.prefix, v_label from unnest(core.child_prefixes(p_prefix)) as u (prefix);
+        insert into core.regions (prefix, label)
+        select u.prefix, v_region.label from unnest(core.split_prefixes(v_region.prefix, p_prefix)) as u (prefix);
         return true;
     elsif exists (select from core.split_plan(p_prefix)) then
         return false;
@@ -20,4 +21,4 @@ end
 $$;
 
 comment on function core.split_region(text) is
-'Replaces a region''s geohash prefix with its 32 child prefixes in core.regions, and returns true. Returns false if an earlier call has already done so but some leaf partitions have yet to be split.';
+'Replaces the region that contains a geohash prefix with core.split_prefixes in core.regions, and returns true. Returns false if an earlier call has already done so but some leaf partitions have yet to be split.';

@@ -20,6 +20,12 @@ POSITION = """
 st_setsrid(st_translate(st_centroid(st_geomfromgeohash(%s)),
     (random() - 0.5) * 0.3, (random() - 0.5) * 0.15), 4326)
 """
+TODAY = "core.make_period('core.journey_points', now())"
+ROWS = f"""
+insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
+select gen_random_uuid(), now(), st_geohash(p, 5), gen_random_uuid(), p
+from (select {POSITION} from generate_series(1, %s)) as t (p)
+"""
 
 
 class Walkers:

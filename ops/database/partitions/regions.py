@@ -38,6 +38,7 @@ Prefix = Annotated[str, typer.Argument(help="Geohash prefix of one to four chara
 def split(prefix: Prefix, dry_run: console.DryRun = False, as_json: console.AsJson = False) -> None:
     """Split a region into 32 smaller regions.
 
+    The prefix may also name a part of a region, whose rest is then divided as little as possible.
     In every time partition, the region's leaf partition is replaced by one leaf partition for each
     smaller region that has rows there or is likely to get some. Reads and writes continue
     meanwhile. If the command is interrupted, run it again to resume.
@@ -162,19 +163,22 @@ def list_regions(as_json: console.AsJson = False) -> None:
 @app.command("suggest")
 def suggest(
     rows: Annotated[
-        int, typer.Option(min=1, help="Split if a leaf has more rows than this in one period.")
-    ] = 1_000_000,
+        int | None,
+        typer.Option(
+            min=1, help="Split if a leaf has more rows than this.", show_default="a million"
+        ),
+    ] = None,
     as_json: console.AsJson = False,
 ) -> None:
     """Suggest regions to split or merge.
 
-    A merge is suggested if the 32 regions that share a prefix together have fewer rows than a tenth
-    of --rows.
+    A merge is suggested if the regions that share a prefix together have fewer rows than a tenth of
+    --rows in every period.
     """
     with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         cursor.execute(
-            "select action, prefix, label, parent::text, busiest, row_estimate, share::float8"
-            " from core.suggest_regions(%s)",
+            "select action, prefix, label, parent::text, busiest, row_estimate, share::float8,"
+            " command from core.suggest_regions(%s)",
             [rows],
         )
         console.show(cursor.fetchall(), as_json)

@@ -1,4 +1,4 @@
-"""Checks of what can fill up: Redis, the disks and the backups."""
+"""Checks of what can fill up: Redis, the disks, the leaves and the backups."""
 
 import asyncio
 import glob
@@ -130,6 +130,15 @@ def _advice_on(copy: beside.Copy) -> str:
             if names := ", ".join(unrepaired.tables(connection, copy.moment)):
                 return f"first look at the unrepaired manual changes of {names}, and then {removal}"
     return removal
+
+
+def leaves(_: Settings) -> Verdicts:
+    """Count the leaves, compare them with the lock table, and pass on suggested regions."""
+    with connect() as connection:
+        if connection.execute("select to_regproc('ops.leaf_findings')").fetchone() == (None,):
+            yield "warning", "not checked, because the schema is old: run `saferoute migrate`"
+        else:
+            yield from connection.execute("select level, says from ops.leaf_findings()").fetchall()
 
 
 def backups(values: Settings) -> Verdicts:

@@ -44,6 +44,7 @@ def findings(skipped: Collection[str] = ()) -> list[Finding]:
             {
                 "Redis memory": capacity.redis_memory,
                 "disks": capacity.disks,
+                "leaves": capacity.leaves,
                 "backups": capacity.backups,
                 "retention": configuration.retention,
                 "crime data": cities.crime_data,

@@ -10,7 +10,7 @@ import pytest
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.small_map import GRID, STEP, write_map
 
-HERE, THERE = (7.4, 43.7), (7.9, 43.9)
+HERE, THERE = (7.4, 43.7), (7.9, 45.9)
 COLUMNS = "id=id,time=time,lon=lon,lat=lat,category=what"
 
 
@@ -108,11 +108,11 @@ def test_an_import_makes_regions_for_crimes_beyond_the_streets(run, own_db):
 
 
 def test_regions_fill_creates_the_missing_regions_that_the_health_check_reports(run, own_db):
-    own_db.execute("update core.crime_data set cell = 'u0000' where source = 'town'")
+    own_db.execute("update core.crime_data set cell = 'v0000' where source = 'town'")
     own_db.commit()
     assert "regions fill" in str(own_db.execute("table ops.partition_health").fetchall())
     assert "crime_data" in run("partitions", "regions", "fill", "--dry-run")
-    assert column(own_db, "select prefix from core.regions where prefix like 'u%'") == []
+    assert column(own_db, "select prefix from core.regions where prefix like 'v%'") == []
     run("partitions", "regions", "fill")
     assert misplaced(own_db) == (0, 0)
 
@@ -197,9 +197,7 @@ def test_importing_a_map_of_another_place_under_the_same_name_needs_the_replace_
     assert crimes_by_source(own_db) == {"county": 20}
     zone = "select time_zone from core.cities where name = 'Here'"
     assert column(own_db, zone) == ["Europe/London"]
-    assert set(column(own_db, "select left(prefix, 3) from core.regions where label = 'Here'")) == {
-        "gcp"
-    }
+    assert column(own_db, "select prefix from core.regions where label = 'Here'") == ["g"]
 
 
 def test_a_dry_run_with_a_newer_map_reports_the_edges_it_would_replace(run, tmp_path):

@@ -44,7 +44,7 @@ def test_monaco_gets_its_time_zone_streets_and_regions(monaco_db: psycopg.Connec
     assert monaco_db.execute(city).fetchall() == [("Europe/Monaco", 32632, True)]
     assert 4_000 < scalar(monaco_db, "select count(*) from core.road_edges") < 4_500
     assert scalar(monaco_db, "select avg(is_connected::int) > 0.97 from core.road_edges")
-    assert scalar(monaco_db, "select bool_and(prefix = 'spv2') from core.regions")
+    assert scalar(monaco_db, "select bool_and(prefix = 's') from core.regions")
 
 
 def test_washington_gets_its_time_zone_and_streets(washington_db: psycopg.Connection) -> None:

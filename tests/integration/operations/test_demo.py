@@ -33,7 +33,7 @@ FAULTS = (
     *("core.sendable_deliveries", "core.owed_messages", "core.outbound_messages", "core.watches"),
     "ops.verify_alert_chain()",
     "ops.partition_health where state <> 'green'",
-    "core.journey_points where tableoid::regclass::text not like '%gcne'",
+    "core.journey_points where tableoid::regclass::text !~ '_g$'",
 )
 
 

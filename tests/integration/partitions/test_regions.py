@@ -21,17 +21,11 @@ from tests.support.command import (
 )
 from tests.support.postgres import conninfo
 from tests.support.queries import authenticate
-from tests.support.regions import POSITION, WALKER, Walkers
+from tests.support.regions import ROWS, TODAY, WALKER, Walkers
 from tests.support.upkeep import POINTS, add_points, day, fingerprint
 
 REGIONS = ("ez3f", "ez3g", "ez3u", "ez3c", "ez39")
-TODAY = "core.make_period('core.journey_points', now())"
 LEAVES = f"select lower_cell from core.leaves({TODAY}) where lower_cell is not null order by 1"
-ROWS = f"""
-insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
-select gen_random_uuid(), now(), st_geohash(p, 5), gen_random_uuid(), p
-from (select {POSITION} from generate_series(1, %s)) as t (p)
-"""
 REMAINS = """
 select relname::text from pg_class where relname ~ '^repartition_[0-9]'
 union all select tgname::text from pg_trigger where tgname = '_900_log_change'
@@ -252,7 +246,6 @@ def test_a_dry_run_changes_nothing(db: psycopg.Connection, environment: dict[str
         (("merge", "ez3f"), "ez3f is one region already"),
         (("merge", "ez3fb"), "Give a shorter prefix"),
         (("merge", "gcp"), "No region begins with the geohash prefix gcp"),
-        (("merge", "e"), "e cannot be merged while its child ez is split"),
     ],
     ids=lambda value: " ".join(value) if isinstance(value, tuple) else "",
 )

@@ -24,7 +24,7 @@ begin
         'manual', 'how-to/keep-partitions-healthy',
         'regions', (
             select coalesce(json_agg(json_build_object(
-                'prefix', r.prefix, 'label', r.label, 'bounds', core.bounds_array(core.geohash_box(r.prefix))
+                'prefix', r.prefix, 'label', ops.region_name(r.prefix), 'bounds', core.bounds_array(core.geohash_box(r.prefix))
             ) order by r.prefix), '[]')
             from core.regions as r
         ),

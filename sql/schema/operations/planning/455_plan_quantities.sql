@@ -50,7 +50,7 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('positions_month', 460, 'database', '1/month', 'walks_month * watched_share_usually * walk_minutes_usually * positions_a_minute_usually', 'Positions in a month.'),
 ('personal_data_gb', 465, 'database', 'GB', '((positions_month * bytes_a_position + walks_month * (bytes_a_walk + watched_share_usually * bytes_a_watch)) * (retention_days + 1) / 30.4 + users * bytes_a_user) / 1000000000', 'Positions, walks and accounts after a year, just before the oldest day is retired.'),
 ('storage_gb', 470, 'database', 'GB', 'personal_data_gb + 20', 'Disk of each database server: the personal data, and 20 GB for maps, crimes and the rest.'),
-('partitions', 480, 'database', 'tables', '(retention_days + 8) * ceil(greatest(1, positions_month / 30.4 / 50000000) * 2)', 'Leaf partitions of positions: one per day and region, with up to 50 million rows each.'),
+('partitions', 480, 'database', 'tables', 'crime_leaves + greatest(position_leaves, (retention_days + 8) * ceil(greatest(1, positions_month / 30.4 / 50000000) * 2))', 'Leaf partitions of crimes and positions. They are those of this database, or more if a leaf of positions would exceed 50 million rows.'),
 ('archive_gb', 490, 'database', 'GB', 'positions_month * archive_days / 30.4 * 40 / 1000000000', 'Compressed archives of positions.'),
 ('backup_gb', 500, 'database', 'GB', 'storage_gb * 0.4 * ceil((backup_days + 9) / 7) + (backup_days + 9) / 30.4 * (walks_month * wal_image_bytes_a_walk + positions_month * (wal_bytes_a_position + wal_bytes_a_post / positions_a_post + wal_bytes_a_walk * 60 / greatest(1, positions_a_minute_usually))) * 0.3 / 1000000000', 'Compressed weekly backups, and the WAL since the oldest one.'),
 
@@ -159,5 +159,5 @@ insert into core.plan_evidence (quantity, scale, measured, source) values
 ('nginx_workers', 'connections', 10000, 'bench/live'),
 ('default_sockets_share', 'connections', 10000, 'bench/live'),
 ('host_live', 'connections', 10000, 'bench/live'),
-('partitions', 'partitions', 3000, 'bench/planning')
+('partitions', 'partitions', 6100, 'bench/towns')
 on conflict (quantity) do update set scale = excluded.scale, measured = excluded.measured, source = excluded.source;

@@ -18,5 +18,17 @@ left join lateral (
     where i.name = 'sender_parts_a_second' and f.channel = 'sms' and f.prefixes <> '{}'
     order by f.place
     limit 1
-) as s on s.per_second is not null;
-comment on view core.plan_assumptions is 'The rows of core.plan_inputs, with the stated rate of the first SMS sender.';
+) as s on s.per_second is not null
+union all
+select
+    case c.parent when 'core.crime_data'::regclass then 'crime_leaves' else 'position_leaves' end as name,
+    'tables' as unit,
+    format('The leaves that %s has now.', c.parent) as meaning,
+    current_date as as_of,
+    false as is_measured,
+    c.leaves as low,
+    c.leaves as likely,
+    c.leaves as high,
+    'this database' as source
+from ops.count_leaves() as c;
+comment on view core.plan_assumptions is 'The rows of core.plan_inputs, with the stated rate of the first SMS sender, and the real numbers of leaves.';
