@@ -63,8 +63,8 @@ def test_a_mistake_is_reported(italian: Path, name: str, old: str, new: str, err
 
 
 def test_a_wrong_encoding_a_missing_file_and_a_wrong_code_are_reported(italian: Path) -> None:
-    (italian / "guidance.toml").write_text("# perché", encoding="latin-1")
-    with pytest.raises(OperatorError, match=r"it/guidance\.toml: save it as UTF-8"):
+    (italian / "guidance.toml").write_text('why = "perché"', encoding="latin-1")
+    with pytest.raises(OperatorError, match=r"it/guidance\.toml: line 1 .* save it as UTF-8"):
         scripts(italian.parent)
     (italian / "guidance.toml").unlink()
     with pytest.raises(OperatorError, match="Cannot read languages/it/guidance"):
