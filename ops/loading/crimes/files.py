@@ -1,13 +1,14 @@
 """Read crime files: text, workbooks and GIS files, compressed or not."""
 
 import bz2
+import errno
 import gzip
 import hashlib
 import lzma
 import zipfile
 import zlib
 from collections.abc import Generator, Iterator, Sequence
-from contextlib import closing
+from contextlib import closing, contextmanager
 from itertools import chain, islice
 from pathlib import Path
 from typing import IO, BinaryIO, cast
@@ -15,13 +16,32 @@ from typing import IO, BinaryIO, cast
 from ops.loading.crimes import kinds, layers
 from ops.loading.crimes import text as crime_text
 from ops.loading.crimes import workbooks as crime_workbooks
-from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, choose
+from ops.loading.crimes.formats import FileError, Format, choose
 from ops.loading.crimes.tables import LOOKED_AT, Row, find_header, table
 
 Source = layers.Source
 
 _PACKED = ((b"\x1f\x8b", gzip.open), (b"BZh", bz2.open), (b"\xfd7zXZ\0", lzma.open))
-BROKEN = (EOFError, zlib.error, lzma.LZMAError, gzip.BadGzipFile, zipfile.BadZipFile)
+BROKEN = (
+    EOFError,
+    OSError,  # gzip and bzip2 raise it, and so does a wrong offset in a ZIP directory.
+    NotImplementedError,  # A damaged ZIP header asks for a version or a feature that is unknown.
+    UnicodeDecodeError,  # The name of a ZIP member is damaged.
+    zlib.error,
+    lzma.LZMAError,
+    zipfile.BadZipFile,
+)
+
+
+@contextmanager
+def naming_damage(name: str) -> Iterator[None]:
+    """Turn the errors of reading a damaged file into a FileError that names the file."""
+    try:
+        yield
+    except BROKEN as error:
+        if isinstance(error, OSError) and error.errno not in (None, errno.EINVAL):
+            raise FileError(f"{name} cannot be read: {error.strerror}") from error
+        raise FileError(f"{name} is cut off or damaged: {error}. Download it again") from error
 
 
 def size(path: Source) -> int:
@@ -41,13 +61,11 @@ def most_unpacked(packed: int) -> int:
 def digest(path: Source) -> str:
     """Return the SHA-256 of the file. For a shapefile, it covers the companion files too."""
     found = hashlib.sha256()
-    try:
+    with naming_damage(path.name):
         for part in (path, *(other for _, other in sorted(layers.companions(path).items()))):
             with part.open("rb") as stream:
                 while block := stream.read(1 << 20):
                     found.update(block)
-    except BROKEN as error:
-        raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
     return found.hexdigest()
 
 
@@ -64,7 +82,7 @@ def rows(
     matches one of `formats`, or is truncated.
     """
     most = most_unpacked(size(path))
-    try:
+    with naming_damage(path.name), _naming_errors(path.name):
         plain = unpacked(stream)
         decoding = decoding or crime_text.Decoding()
         kind = layers.kind_of(plain.read(kinds.HEAD))
@@ -77,16 +95,20 @@ def rows(
             line, header = next(found)
             yield line, header
             time = choose(formats, header).positions(header)["time"] - 1
-            yield from crime_workbooks.without_half_dates(found, time)
+            # Cells cannot shift as fields do, so one beyond the header does not spoil its row.
+            cut = ((line, fields[: len(header)]) for line, fields in found)
+            yield from crime_workbooks.without_half_dates(cut, time)
         else:
             yield from table(crime_text.rows(plain, formats, most, decoding), formats)
-    except UnknownFormatError as error:
-        error.args = (f"{path.name} {error}",)
-        raise
+
+
+@contextmanager
+def _naming_errors(name: str) -> Iterator[None]:
+    try:
+        yield
     except FileError as error:
-        raise FileError(f"{path.name} {error}") from error
-    except BROKEN as error:
-        raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
+        error.args = (f"{name} {error}",)
+        raise
 
 
 def unpacked(stream: IO[bytes]) -> IO[bytes]:

@@ -11,9 +11,30 @@ from common.json_depth import DEPTH_LIMIT, is_too_deep
 from ops.loading.crimes.formats import FileError
 
 _MARKS = re.compile(rb'"(?:(type)"\s*:\s*"Feature"|(geometry)"\s*:\s*[{n])')
+_QUOTED_POSITION = re.compile(rb'"coordinates"\s*:\s*\[[\s\d\[,.+-]*"[^\]{}]{0,200}\]')
+_QUOTED_NUMBER = re.compile(rb'"\s*([+-]?\d+(?:[.,]\d*)?(?:[eE][+-]?\d+)?)\s*"')
 _MOST_BYTES = 100_000_000
 """The largest file of crimes that is corrected. Parsed JSON needs several times its size."""
 _RING_DEPTHS = {"polygon": 1, "multipolygon": 2}
+
+
+def unquote_points(path: Path) -> None:
+    """Rewrite a file whose points have their coordinates in quotes. It may be of any size."""
+    copy, done = path.with_suffix(".unquoted"), 0
+    with path.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        if not _QUOTED_POSITION.search(data):
+            return
+        with copy.open("wb") as target, memoryview(data) as view:
+            for position in _QUOTED_POSITION.finditer(data):
+                target.write(view[done : position.start()])
+                target.write(_QUOTED_NUMBER.sub(_as_number, position[0]))
+                done = position.end()
+            target.write(view[done:])
+    copy.replace(path)
+
+
+def _as_number(quoted: re.Match[bytes]) -> bytes:
+    return repr(float(quoted[1].replace(b",", b"."))).encode()
 
 
 def correct_file(path: Path) -> None:

@@ -224,6 +224,7 @@ def _points(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
             )
         [layer] = found
     elif kind == GEOJSON:
+        geojson.unquote_points(path)
         geojson.correct_file(path)
     with _batches(path, kind, encoding, layer) as (names, to_degrees, batches):
         yield 0, _POSITION + [f"{n} (attribute)" if plain(n) in _POSITION else n for n in names]

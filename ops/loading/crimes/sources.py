@@ -4,11 +4,12 @@ import re
 import sys
 import zipfile
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import cast
 
 from ops.loading.crimes import workbooks as crime_workbooks
-from ops.loading.crimes.files import most_unpacked
+from ops.loading.crimes.files import most_unpacked, naming_damage
 from ops.loading.crimes.formats import FileError
 from ops.loading.crimes.layers import Source, companions
 
@@ -27,13 +28,29 @@ Suffixes = Sequence[re.Pattern[str]]
 """Patterns of file names. In a folder or archive, the first one that matches any file is used."""
 
 
+@dataclass(frozen=True)
+class Unreadable:
+    """An archive, a member of one or a folder that cannot be imported, and the reason."""
+
+    name: str
+    error: FileError
+
+
 def find(
     paths: Sequence[Path], suffixes: Suffixes = (_TABLES, _TEXTS)
 ) -> tuple[list[Source], list[str]]:
+    """Return the result of `survey`, but raise FileError if anything in it is unreadable."""
+    found, left_out = survey(paths, suffixes)
+    return [readable(file) for file in found], left_out
+
+
+def survey(
+    paths: Sequence[Path], suffixes: Suffixes = (_TABLES, _TEXTS)
+) -> tuple[list[Source | Unreadable], list[str]]:
     """Return the files to import, and the names of those that are skipped.
 
     Files keep the order given, and are sorted by name within a folder or archive. Raises FileError
-    if a path contains no crime file.
+    if all of them are skipped.
     """
     found = list(dict.fromkeys(file for path in paths for file in _files_of(path, suffixes)))
     if len(found) == 1:
@@ -45,31 +62,47 @@ def find(
     return crimes, left_out
 
 
-def _files_of(path: Path, suffixes: Suffixes) -> Iterator[Source]:
-    if path.is_dir():
-        inside = {str(file.relative_to(path)): file for file in path.rglob("*") if file.is_file()}
-        for name in _crime_file_names(inside, path.name, suffixes):
-            yield from _files_of(inside[name], suffixes)
-    elif _is_archive(path):
-        archive = zipfile.ZipFile(path)
-        names = [member.filename for member in archive.infolist() if not member.is_dir()]
-        for name in _crime_file_names(names, path.name, suffixes):
-            member = zipfile.Path(archive, name)
+def readable(file: Source | Unreadable) -> Source:
+    """Return the file, or raise the FileError that says why it cannot be read."""
+    if isinstance(file, Unreadable):
+        raise file.error
+    return file
+
+
+def _files_of(path: Path, suffixes: Suffixes) -> Iterator[Source | Unreadable]:
+    try:
+        with naming_damage(path.name):
+            if path.is_dir():
+                inside = {str(f.relative_to(path)): f for f in path.rglob("*") if f.is_file()}
+                for name in _crime_file_names(inside, path.name, suffixes):
+                    yield from _files_of(inside[name], suffixes)
+            elif _is_archive(path):
+                yield from _members(path, suffixes)
+            else:
+                yield path
+    except FileError as error:
+        yield Unreadable(path.name, error)
+
+
+def _members(path: Path, suffixes: Suffixes) -> Iterator[Source | Unreadable]:
+    archive = zipfile.ZipFile(path)
+    names = [name for name in archive.namelist() if not name.endswith("/")]
+    for name in _crime_file_names(names, path.name, suffixes):
+        member = zipfile.Path(archive, name)
+        try:
             for part in (member, *companions(member).values()):
                 _refuse_unreadable(archive.getinfo(cast("zipfile.Path", part).at), path.name)
+        except FileError as error:
+            yield Unreadable(member.name, error)
+        else:
             yield member
-    else:
-        yield path
 
 
 def _is_archive(path: Path) -> bool:
-    try:
-        with path.open("rb") as stream:
-            is_packed = stream.read(4).startswith(crime_workbooks.ZIP)
-            stream.seek(0)
-            return is_packed and not crime_workbooks.is_workbook(stream, sys.maxsize)
-    except zipfile.BadZipFile as error:
-        raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
+    with path.open("rb") as stream:
+        is_packed = stream.read(4).startswith(crime_workbooks.ZIP)
+        stream.seek(0)
+        return is_packed and not crime_workbooks.is_workbook(stream, sys.maxsize)
 
 
 def _crime_file_names(names: Iterable[str], holder: str, suffixes: Suffixes) -> list[str]:

@@ -3,9 +3,11 @@
 import io
 import re
 import zipfile
+from collections import Counter
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
+from itertools import chain, islice
 from typing import IO
 
 from python_calamine import (
@@ -17,7 +19,7 @@ from python_calamine import (
 )
 
 from ops.loading.crimes.formats import FileError
-from ops.loading.crimes.tables import Row
+from ops.loading.crimes.tables import LOOKED_AT, Row
 
 # The first bytes of a ZIP archive with members, and of an empty ZIP archive.
 ZIP = (b"PK\x03\x04", b"PK\x05\x06")
@@ -27,6 +29,11 @@ _SAVE = "open it in a spreadsheet and save the sheet as CSV (UTF-8)"
 _SHORT_DATE = re.compile(r"\s*\d\d?[/.-]\d\d?[/.-]\d")
 _DATE = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d")
 _HALF_A_SECOND = timedelta(milliseconds=500)
+_WIDEST_GAP = 10
+"""A sparse column is no part of the table if more empty columns than this lie before it."""
+_SHEET = re.compile(r"xl/worksheets/[^/]+\.xml")
+_FILLED_CELL = rb'<(?:\w+:)?c\s[^>]*?\br="(%s)\d+"[^>]*(?<!/)>'
+"""Matches the start of a cell in a sheet's XML, given a pattern for the letters of its column."""
 
 
 def is_workbook(stream: IO[bytes], most: int) -> bool:
@@ -52,7 +59,7 @@ def is_workbook(stream: IO[bytes], most: int) -> bool:
 def sheets(stream: IO[bytes]) -> Iterator[tuple[str, Iterator[Row]]]:
     """Yield the name and the numbered rows of each visible sheet."""
     try:
-        book = CalamineWorkbook.from_filelike(io.BytesIO(stream.read()))
+        book = CalamineWorkbook.from_filelike(_without_stray_cells(io.BytesIO(stream.read())))
         for sheet in book.sheets_metadata:
             if sheet.visible is SheetVisibleEnum.Visible:
                 yield sheet.name, _rows(book.get_sheet_by_name(sheet.name))
@@ -86,8 +93,56 @@ def without_half_dates(rows: Iterator[Row], time: int) -> Iterator[Row]:
 
 
 def _rows(sheet: CalamineSheet) -> Iterator[Row]:
-    for number, cells in enumerate(sheet.iter_rows(), 1):
-        yield number, [cell if isinstance(cell, str) else _text(cell) for cell in cells]
+    rest = sheet.iter_rows()
+    top = list(islice(rest, LOOKED_AT))
+    width = _width(Counter(n for cells in top for n, cell in enumerate(cells, 1) if cell != ""))
+    for number, cells in enumerate(chain(top, rest), 1):
+        yield number, [cell if isinstance(cell, str) else _text(cell) for cell in cells[:width]]
+
+
+def _width(filled: Counter[int]) -> int:
+    """Return the table's last column, given the number of filled cells in each column from 1."""
+    fullest = max(filled.values(), default=0)
+    last = max((column for column, cells in filled.items() if 2 * cells > fullest), default=0)
+    for column in sorted(filled):
+        if last < column <= last + _WIDEST_GAP + 1:
+            last = column
+    return last
+
+
+def _without_stray_cells(book: io.BytesIO) -> io.BytesIO:
+    """Return an .xlsx workbook without the cells far to the right of its tables.
+
+    Calamine allocates the whole rectangle of a sheet, so one cell in the last column would cost
+    half a megabyte for each row. Other kinds of workbook are returned as they are.
+    """
+    if book.read(4).startswith(ZIP):
+        parts = zipfile.ZipFile(book)
+        names = filter(_SHEET.fullmatch, parts.namelist())
+        if narrowed := {name: xml for name in names if (xml := _narrowed(parts.read(name)))}:
+            book = io.BytesIO()
+            with zipfile.ZipFile(book, "w") as copy:
+                for name in dict.fromkeys(parts.namelist()):
+                    copy.writestr(name, narrowed.get(name) or parts.read(name))
+    book.seek(0)
+    return book
+
+
+def _narrowed(sheet: bytes) -> bytes | None:
+    """Return a sheet's XML without its stray cells, or None if it has none."""
+    filled = Counter(cell[1] for cell in re.finditer(_FILLED_CELL % b"[A-Z]{1,3}", sheet))
+    width = _width(Counter({_column(letters): cells for letters, cells in filled.items()}))
+    if strays := b"|".join(letters for letters in filled if _column(letters) > width):
+        return re.sub(_FILLED_CELL % strays + rb"(?s:.*?)(?:</(?:\w+:)?c>|\Z)", b"", sheet)
+    return None
+
+
+def _column(letters: bytes) -> int:
+    """Return the number of a column: 1 for A, and 27 for AA."""
+    number = 0
+    for letter in letters:
+        number = 26 * number + letter - ord("A") + 1
+    return number
 
 
 def _text(cell: float | bool | date | time | timedelta) -> str:

@@ -89,6 +89,20 @@ def test_an_unusable_workbook_is_refused_with_the_reason(
 
 def test_a_sheet_that_spans_too_many_cells_is_refused(tmp_path: Path) -> None:
     made = book({"Data": [HEADER, CELLS]})
-    made["Data"].cell(1_048_576, 16_384, "x")
+    for column in range(1, 1000):
+        made["Data"].cell(1_048_576, column, "x")
     with pytest.raises(OperatorError, match=r"cannot be read .*Cell limit.* save the sheet as CSV"):
         read(made, tmp_path)
+
+
+@pytest.mark.parametrize("cell", ["XFD1", "XFD2", "ZZ150", "H150", "XFD5000"])
+def test_a_stray_cell_does_not_widen_the_table(cell: str, tmp_path: Path) -> None:
+    made = book({"Data": [HEADER, *[CELLS] * 200]})
+    made["Data"][cell] = "x"
+    assert [fields for _, fields in read(made, tmp_path)] == [HEADER, *[TEXT] * 200]
+
+
+def test_a_stray_cell_does_not_make_a_long_sheet_too_large(tmp_path: Path) -> None:
+    made = book({"Data": [HEADER, CELLS]})
+    made["Data"]["XFD100000"] = "x"
+    assert read(made, tmp_path) == [(1, HEADER), (2, TEXT)]
