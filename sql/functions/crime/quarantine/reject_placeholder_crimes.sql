@@ -70,6 +70,7 @@ begin
         from core.crime_candidates as c
         inner join core.crime_categories as k on k.category = c.category
         where coalesce(c.reason, '') not in ('no crime', 'repeat')
+            and not exists (select from core.lines_of_other_places() as o (line_number) where o.line_number = c.line_number)
         group by c.published_category, k.is_street_violence
     )
     select v_notes || array(
