@@ -15,8 +15,9 @@ from ops.database.risk import proof, refresh_risk
 from ops.loading.crimes import sources as crime_sources
 from ops.loading.crimes.formats import FileError, FormatName, wanted
 from ops.loading.crimes.layers import Source
-from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.loading import Intent, Request, load
 from ops.loading.crimes.report import print_import
+from ops.loading.crimes.sources import Unreadable
 from ops.loading.crimes.summary import Summary
 from ops.shared.console import printable
 from ops.shared.errors import OperatorError
@@ -89,6 +90,18 @@ def import_crime(
             "--keep-piles", help="Load crimes on points that look like placeholders or a wide grid."
         ),
     ] = False,
+    replaces: Annotated[
+        bool,
+        Option(
+            "--replace",
+            help="The files have all of the source's crimes from their first day to their last. "
+            "Remove the other stored crimes of those days.",
+        ),
+    ] = False,
+    adds: Annotated[
+        bool,
+        Option("--add", help="The files have further crimes. Keep the stored ones that they lack."),
+    ] = False,
     dry_run: Annotated[bool, Option("--dry-run", help="Load and roll back.")] = False,
 ) -> None:
     """Load crime files. Loading a file again changes nothing; a corrected file replaces its crimes.
@@ -102,6 +115,8 @@ def import_crime(
     example.org --map "id=Number,time=Date,lon=Longitude,lat=Latitude,category=Offence"`
     """
     wanted(format_name, mapping, source)  # Reject an invalid --map before any file is read.
+    if replaces and adds:
+        raise OperatorError("--replace and --add contradict each other: give only one")
     if encoding is not None:
         try:
             "".encode(encoding)
@@ -121,6 +136,7 @@ def import_crime(
         is_day_first,
         encoding,
         keep_piles,
+        intent=Intent.REPLACE if replaces else Intent.ADD if adds else None,
     )
     import_files(files, request)
 
@@ -128,11 +144,11 @@ def import_crime(
 def import_files(files: Sequence[Path], request: Request) -> Summary:
     """Load files, folders and archives, and print the summary. Raises FileError if one fails."""
     city, dry_run = request.city, request.dry_run
-    found, left_out = crime_sources.find(files)
+    found, left_out = crime_sources.survey(files)
     for name in left_out:
         echo(printable(f"{name}: left out, it has no street crimes"))
     if len(found) == 1:
-        summary = load(settings().owner_conninfo, found[0], request)
+        summary = load(settings().owner_conninfo, crime_sources.readable(found[0]), request)
         failures: list[str] = []
     else:
         summary, failures = _load_each(found, request)
@@ -163,7 +179,7 @@ def trial(files: Sequence[Path], request: Request) -> Summary:
     return _combine([(f.name, load(conninfo, f, dry)) for f in crime_sources.find(files)[0]])
 
 
-def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list[str]]:
+def _load_each(files: Sequence[Source | Unreadable], request: Request) -> tuple[Summary, list[str]]:
     """Load the files one by one, and print a line for each.
 
     Return the combined summary and the names of the files that could not be read.
@@ -172,7 +188,8 @@ def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list
     failures: list[str] = []
     for file in files:
         try:
-            summary = load(settings().owner_conninfo, file, request, refreshes_risk=False)
+            source = crime_sources.readable(file)
+            summary = load(settings().owner_conninfo, source, request, refreshes_risk=False)
         except FileError as error:
             echo(printable(str(error)), err=True)
             failures.append(file.name)
@@ -183,6 +200,7 @@ def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list
         else:
             echo(printable(f"{file.name}: {_one_line_summary(summary)}"))
             summaries.append((file.name, summary))
+            request = replace(request, replaced=(*request.replaced, *summary.replaced_periods))
     if not summaries:
         raise FileError(f"none of the {len(files)} files could be loaded")
     if not request.dry_run:

@@ -7,6 +7,7 @@ which are new, replaced or removed (`core.compare_crime_file`, `core.store_crime
 import json
 from concurrent.futures import wait
 from dataclasses import dataclass, replace
+from enum import StrEnum
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -36,6 +37,7 @@ _HAS_REJECTS = """
 select count(*) > 0 from core.crime_rejects inner join core.crime_loads using (load_id)
 where publisher = %s and settled_at is null
 """
+_PERIODS = "select coalesce(jsonb_agg(p), '[]') from core.file_periods(%s::core.crime_loads) as p"
 _MOST_HIDDEN = 10
 """A file with more rejected rows and no sound one is a broken export, and must remove nothing."""
 _PAGE_SIZES = (1000, 2000)
@@ -44,6 +46,14 @@ _SRID_HINT = (
     "If the coordinates are not degrees, add srid=EPSG-CODE to --map, "
     "or leave out --map to have it guessed"
 )
+
+
+class Intent(StrEnum):
+    """What a file is, as `core.settle_missing_crimes` describes it."""
+
+    REPLACE = "replace"
+    ADD = "add"
+    FEED = "feed"
 
 
 @dataclass(frozen=True)
@@ -69,6 +79,9 @@ class Request:
     """Whether to load nothing if the file would change many of the stored crimes."""
     inherits: bool = True
     """Whether options pass from one file of the source to the next. A feed has its own."""
+    intent: Intent | None = None
+    replaced: tuple[dict[str, str], ...] = ()
+    """The periods that the command's earlier files have replaced. This file adds to them."""
 
 
 def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
@@ -114,7 +127,8 @@ def _why_nothing(summary: Summary, request: Request) -> str:
         sentences.append("Check that --city names the city of these crimes")
     if summary.rejected.keys() & {"position", "outside"} and request.mapping:
         sentences.append(_SRID_HINT)
-    sentences += [note for note in summary.notes if "--keep-piles" in note or "no crimes" in note]
+    remedies = ("--keep-piles", "--replace", "no crimes")
+    sentences += [note for note in summary.notes if any(words in note for words in remedies)]
     return ". ".join(sentences)
 
 
@@ -166,7 +180,7 @@ def _import(
         select core.compare_crime_file(
             p_city_id => %s, p_publisher => %s, p_header => %s, p_columns => %s, p_srid => %s,
             p_file_name => %s, p_file_digest => %s, p_time_zone => %s, p_is_day_first => %s,
-            p_keeps_piles => %s
+            p_keeps_piles => %s, p_intent => %s, p_replaced => %s
         )::text
     """
     store = "select core.store_crime_file(%s::core.crime_loads, %s, %s)"
@@ -206,7 +220,11 @@ def _import(
                 order = "select coalesce(core.is_day_first(%s), %s)"
                 is_day_first = _value(connection, order, [positions["time"], reading.is_day_first])
             how = [reading.time_zone, is_day_first, request.keeps_piles]
-            read = _value(connection, compare, values + how)
+            intent = [request.intent, Jsonb(request.replaced)]
+            read = _value(connection, compare, values + how + intent)
+        if request.intent is not Intent.ADD:
+            _check_other_sources(connection, city_id, chosen.publisher, path, digest)
+        replaced = _value(connection, _PERIODS, [read]) if request.intent is Intent.REPLACE else []
         if not request.dry_run:
             staging.make_months(connection, conninfo)
         with bar("Loading"):
@@ -242,7 +260,21 @@ def _import(
         notes=[note for note in notes if note],
         publisher=chosen.publisher,
         mapping=reading.mapping,
+        replaced_periods=replaced,
     )
+
+
+def _check_other_sources(
+    connection: psycopg.Connection, city_id: int, publisher: str, path: Source, digest: str
+) -> None:
+    """Raise FileError if another source of the city has loaded this very file."""
+    query = "select core.other_source_of_file(%s, %s, %s)"
+    if other := _value(connection, query, [city_id, publisher, digest]):
+        raise FileError(
+            f"{path.name} is already loaded as the source {other}, so its crimes would count "
+            f"twice. Give --source {other}, or load it as {publisher} too: run `saferoute import "
+            "crime` with --add"
+        )
 
 
 def _check_needs(

@@ -39,6 +39,8 @@ class Summary:
     publisher: str | None = None
     mapping: str | None = None
     """The value of `--map`, as given or guessed. It is None for a known format."""
+    replaced_periods: list[dict[str, str]] = field(default_factory=list)
+    """The rows of `core.file_periods`, if the file was imported with `--replace`."""
 
     def reasons(self, *, with_lines: bool = True) -> Counter[str]:
         """Count the rejected rows by reason.

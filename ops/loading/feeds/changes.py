@@ -15,7 +15,7 @@ from ops.loading.importing import importing
 from ops.shared import priority
 from ops.shared.progress import bar
 
-_COMPARE = "select core.compare_feed_changes(%s, %s, %s, %s, %s, %s)::text"
+_COMPARE = "select core.compare_feed_changes(%s, %s, %s, %s, %s, %s, %s)::text"
 _STORE = "select core.store_feed_changes(%s::core.crime_loads)"
 
 
@@ -54,5 +54,6 @@ def _compare(connection: psycopg.Connection, changes: Changes, request: Request)
                 copy.write_row((number, array_literal([*fields, kind] if kind else fields)))
         files = [changes.whole_digest, changes.digest]
         counts = [changes.withdrawn, changes.added]
-        [(load,)] = connection.execute(_COMPARE, [city_id, request.source, *files, *counts])
+        values = [city_id, request.source, *files, *counts, request.intent]
+        [(load,)] = connection.execute(_COMPARE, values)
     return None if load is None else str(load)

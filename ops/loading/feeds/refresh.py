@@ -19,7 +19,7 @@ from ops.loading.crimes import command as crimes
 from ops.loading.crimes import files as crime_files
 from ops.loading.crimes.formats import ONE_KIND_HINT, FileError
 from ops.loading.crimes.kinds import WEB_PAGE_HINT
-from ops.loading.crimes.loading import Request
+from ops.loading.crimes.loading import Intent, Request
 from ops.loading.crimes.summary import Summary
 from ops.loading.feeds import maps, months, sources
 from ops.loading.feeds.changes import import_changes
@@ -135,6 +135,7 @@ def _crimes(
         time_zone=feed.time_zone,
         inherits=False,
         is_counted=bool(offer.tables),
+        intent=Intent.FEED if _has_all_crimes(connection, feed, offer) else None,
         # An upgrade that reads rows differently clears the digest, to let them be rewritten.
         refuses_upheaval=feed.digest is not None or feed.source is None,
     )
@@ -173,6 +174,13 @@ def _crimes(
     # Keep a guessed mapping, so that a renamed column is an error and not another guess.
     source = feed.source or summary.publisher
     return replace(fresh, source=source, mapping=summary.mapping), summary.loaded > 0
+
+
+def _has_all_crimes(connection: psycopg.Connection, feed: Feed, offer: sources.Offer) -> bool:
+    """Return whether the portal confirms the number of rows, and no other feed has this source."""
+    others = [other for other in stored(connection, feed.city) if other.url != feed.url]
+    is_shared = any(other.content == "crimes" and other.source == feed.source for other in others)
+    return bool(offer.tables) and all(table.count for table in offer.tables) and not is_shared
 
 
 def _changes_only(

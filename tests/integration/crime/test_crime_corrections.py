@@ -141,28 +141,6 @@ def test_a_run_of_crimes_may_get_another_date_and_the_house_next_door(shared_db)
     assert stored(shared_db) == sorted(rows)
 
 
-@pytest.mark.parametrize("is_whole", [False, True])
-def test_a_run_of_changes_withdraws_a_crime_only_from_a_whole_month(shared_db, is_whole):
-    publish(shared_db, rows := crimes(60))
-    changes = [one._replace(kind="Theft") for one in rows if one.id != "30"]
-    for _ in range(2):
-        publish(shared_db, changes if is_whole else changes[15:45])
-        assert (rows[29] in stored(shared_db)) != is_whole
-
-
-def test_a_page_that_ends_within_a_day_withdraws_nothing_of_that_day(shared_db):
-    publish(shared_db, rows := crimes(60, days=3))
-    notes = publish(shared_db, [one for one in rows[:-3] if one.id not in ("10", "56")])
-    assert "this file lacks: 1, such as '10'" in notes
-    assert set(rows) - set(stored(shared_db)) == {rows[9]}
-
-
-def test_two_repeated_rows_of_a_month_withdraw_nothing(shared_db):
-    publish(shared_db, rows := [crimes(1)[0].later(n)._replace(id=f"c{n}") for n in range(-5, 3)])
-    publish(shared_db, [rows[2], rows[4]])
-    assert stored(shared_db) == sorted(rows)
-
-
 @pytest.mark.parametrize("id", ["N/A", "UNKNOWN", "0", "-"])
 def test_a_placeholder_is_no_id(shared_db, id):
     rows = [one._replace(id=id) for one in crimes(3)]

@@ -6,18 +6,19 @@ from typing import NamedTuple
 
 import psycopg
 import pytest
+from psycopg.types.json import Jsonb
 
 IMPORT = """
 select core.compare_crime_file(
-    core.begin_crime_import('Town'), 'police', '{time,lon,lat,kind}',
-    '{"time": 1, "lon": 2, "lat": 3, "category": 4}', 4326, 'a file', md5(%s), 'Africa/Accra',
-    p_keeps_piles => true
+    core.begin_crime_import('Town'), 'police', '{time,lon,lat,kind,id}', %s, 4326, 'a file',
+    md5(%s), 'Africa/Accra', p_keeps_piles => true, p_intent => %s
 )
 """
 # This is the part of core.store_crime_file that decides the total. Drawing the coverage is slow.
 STORE = """
 select core.write_crimes(); delete from core.crime_candidates; delete from core.crime_staging
 """
+COLUMNS = {"time": 1, "lon": 2, "lat": 3, "category": 4}
 KINDS = ("LARCENY", "LARCENY", "BURGLARY", "AGG ASSAULT", "ROBBERY", "SHOPLIFTING")
 MINUTE, DAY, MONTH = "%Y-%m-%d %H:%M", "%Y-%m-%d", "%Y-%m"
 JUNE = datetime(2024, 6, 1)
@@ -30,6 +31,7 @@ class Crime(NamedTuple):
     lat: float
     kind: str
     form: str
+    id: str = ""
 
 
 def crimes(dice, count, form=MINUTE, first_day=0, days=30):
@@ -57,7 +59,7 @@ def town(shared_database):
         db.execute("select core.remove_crime_source(city_id, 'police') from core.cities")
 
 
-def publish(db, rows):
+def publish(db, rows, intent=None):
     """Import the rows, and return the number of stored crimes, or else the import's question."""
     db.execute("select")  # Begin the test's transaction, so that the block below is a savepoint.
     try:
@@ -65,8 +67,10 @@ def publish(db, rows):
             staging = "copy core.crime_staging (line_number, fields) from stdin"
             with db.cursor().copy(staging) as copy:
                 for line, row in enumerate(rows, 2):
-                    copy.write_row((line, [row.at.strftime(row.form), *map(str, row[1:4])]))
-            db.execute(IMPORT, [str(rows)])
+                    fields = [row.at.strftime(row.form), *map(str, row[1:4]), row.id]
+                    copy.write_row((line, fields))
+            columns = COLUMNS | ({"id": 5} if rows[0].id else {})
+            db.execute(IMPORT, [Jsonb(columns), str(rows), intent])
             db.execute(STORE)
     except psycopg.errors.CardinalityViolation as error:
         return error.diag.message_primary
@@ -123,6 +127,95 @@ def test_an_edited_file_gives_its_own_total_or_a_question(shared_db, seed):
     outcome = publish(shared_db, rows)
     may_ask = move in edits or {rename, round_off} < set(edits)
     assert outcome == len(rows) or (may_ask and "nothing was changed" in str(outcome)), edits
+
+
+def with_ids(rows):
+    return [row._replace(id=f"C{number}") for number, row in enumerate(rows)]
+
+
+def days_of(rows):
+    """Return a test of whether a crime lies in the period of a file of one month."""
+    days = [row.at.date() for row in rows]
+    return lambda row: rows[0].form == MONTH or min(days) <= row.at.date() <= max(days)
+
+
+@pytest.mark.parametrize("seed", range(24))
+def test_a_cut_file_loses_few_crimes_and_each_flag_gives_its_total(shared_db, seed):
+    dice = random.Random(seed)
+    rows = crimes(dice, dice.choice([40, 200, 600]), dice.choice([MINUTE, MINUTE, DAY, MONTH]))
+    if has_ids := seed % 2:
+        rows = with_ids(rows)
+    publish(shared_db, rows)
+    order = dice.choice([list, sorted, lambda rows: reorder(dice, rows), by_kind])
+    lacking = dice.choice([1, 3, 4, 7, len(rows) // 14, len(rows) // 9, len(rows) // 2])
+    cut, rest = order(rows), []
+    for _ in range(lacking):
+        rest.append(cut.pop())
+    edits = dice.sample([rename, round_off, reorder], dice.randint(0, 2))
+    before = set(cut)
+    for edit in edits:
+        cut = edit(dice, cut)
+
+    def total(intent):
+        with shared_db.transaction(force_rollback=True):
+            return publish(shared_db, cut, intent)
+
+    unasked = total(None)
+    if isinstance(unasked, str):
+        assert not has_ids
+    else:
+        assert unasked >= len(rows) - max(3, len(rows) / 100)
+    assert total("replace") == len(rows) - sum(map(days_of(cut), rest))
+    assert total("add") == len(rows) + (0 if has_ids else len(set(cut) - before))
+
+
+def by_kind(rows):
+    return sorted(rows, key=lambda row: row.kind)
+
+
+@pytest.mark.parametrize("number", [list, with_ids])
+@pytest.mark.parametrize(
+    ("count", "lacking", "total"), [(100, 3, 97), (100, 4, 100), (600, 6, 594), (600, 7, 600)]
+)
+def test_only_one_percent_or_three_crimes_are_withdrawn(shared_db, number, count, lacking, total):
+    publish(shared_db, rows := number(sorted(crimes(random.Random(11), count))))
+    withdrawn = rows[15::13][:lacking]
+    assert publish(shared_db, [row for row in rows if row not in withdrawn]) == total
+
+
+def test_late_reports_make_up_for_withdrawals_but_new_days_do_not(shared_db):
+    dice = random.Random(9)
+    publish(shared_db, rows := crimes(dice, 200))
+    assert publish(shared_db, rows := rows[8:] + crimes(dice, 30, first_day=31, days=9)) == 230
+    assert publish(shared_db, rows + crimes(dice, 10, first_day=5, days=9)) == 232
+
+
+def test_a_file_that_has_lost_many_positions_needs_replace(shared_db):
+    publish(shared_db, rows := with_ids(crimes(random.Random(12), 200)))
+    blank = [row._replace(lon="") if number % 10 == 5 else row for number, row in enumerate(rows)]
+    totals = [publish(shared_db, blank, intent) for intent in (None, "add", "replace")]
+    assert totals == [200, 200, 180]
+
+
+def test_crimes_that_the_publisher_calls_unfounded_need_no_flag(shared_db):
+    publish(shared_db, rows := with_ids(crimes(random.Random(13), 200)))
+    rows[::10] = [row._replace(kind="Unfounded") for row in rows[::10]]
+    assert publish(shared_db, rows) == 180
+
+
+def test_an_added_file_may_reuse_ids(shared_db):
+    dice = random.Random(14)
+    publish(shared_db, with_ids(crimes(dice, 50, days=10)))
+    later = with_ids(crimes(dice, 2, first_day=15, days=10))
+    assert [publish(shared_db, later, "add") for _ in range(2)] == [52, 52]
+
+
+@pytest.mark.parametrize("late_reports", [0, 6])
+def test_a_feed_withdraws_crimes_only_within_its_moving_window(shared_db, late_reports):
+    publish(shared_db, rows := with_ids(sorted(crimes(random.Random(15), 400))))
+    window = rows[3:120:20][:late_reports] + rows[125:]
+    del window[100:200:5], window[-1]
+    assert publish(shared_db, window, "feed") == 379
 
 
 SPLITS = {
@@ -195,9 +288,11 @@ def test_a_file_that_could_be_either_changes_nothing(shared_db, is_other_kind):
     )
     question = publish(shared_db, later)
     assert "has 200 crimes for days on which police has 200" in question
-    assert "--source" in question
-    assert "remove-source" in question
+    assert "--replace or --add" in question
     assert publish(shared_db, rows) == 200
+    assert publish(shared_db, later, "add") == 400
+    assert publish(shared_db, later, "replace") == 200
+    assert publish(shared_db, rows, "replace") == 200
 
 
 @pytest.mark.parametrize("name", ["BURGLARY", "Residential burglary", "Type A"])
@@ -217,7 +312,7 @@ def test_a_moved_edition_with_late_reports_is_not_added(shared_db):
     assert "nothing was changed" in str(publish(shared_db, later))
 
 
-@pytest.mark.parametrize("length", [199, 190, 181])
+@pytest.mark.parametrize("length", [196, 190, 181])
 @pytest.mark.parametrize("form", [MINUTE, DAY, MONTH])
 def test_an_unsorted_download_that_lacks_only_its_end_removes_no_crime(shared_db, form, length):
     dice = random.Random(8)
@@ -225,21 +320,6 @@ def test_an_unsorted_download_that_lacks_only_its_end_removes_no_crime(shared_db
     assert publish(shared_db, rows[:length]) == 200
     assert publish(shared_db, round_off(dice, rows[:length])) == 200
     assert publish(shared_db, rows) == 200
-
-
-def test_an_unsorted_edition_withdraws_its_last_crime_only_once_it_has_grown(shared_db):
-    dice = random.Random(9)
-    publish(shared_db, rows := crimes(dice, 200))
-    del rows[50:55], rows[-1]
-    assert publish(shared_db, rows) == 195
-    rows += crimes(dice, 10)
-    assert [publish(shared_db, rows) for _ in range(2)] == [205, 204]
-
-
-def test_crimes_of_an_earlier_release_get_their_lines_from_the_next_import(shared_db):
-    publish(shared_db, rows := crimes(random.Random(10), 200))
-    shared_db.execute("update core.crime_key set line_number = null")
-    assert [publish(shared_db, rows[:length]) for length in (200, 190)] == [200, 200]
 
 
 @pytest.mark.parametrize("length", [450, 350])

@@ -7,7 +7,7 @@ import psycopg
 import pyproj
 import pytest
 
-from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.loading import Intent, Request, load
 from ops.shared.errors import OperatorError
 from tests.support.postgres import owners_conninfo
 
@@ -48,7 +48,10 @@ def imported(owner, shared_database, tmp_path):
         with (path := tmp_path / "crimes.csv").open("w", newline="", encoding="utf-8") as file:
             dated = ([f"2024-01-{n % 28 + 1:02} 21:{n:02}", *row] for n, row in enumerate(rows))
             csv.writer(file).writerows([["Date", *header], *dated])
-        request = Request(city, mapping=mapping, source=tmp_path.name, inherits=False)
+        # Two tests may write the same file, each for its own source.
+        request = Request(
+            city, mapping=mapping, source=tmp_path.name, inherits=False, intent=Intent.ADD
+        )
         load(owner, path, request, refreshes_risk=False)
         with psycopg.connect(shared_database) as db:
             query = """select category, st_x(geom), st_y(geom) from core.crime_data

@@ -30,7 +30,10 @@ def imported(owner, tmp_path):
         path.write_text("\n".join(map(";".join, [rows[0], *(row.values() for row in rows)])))
         return load(owner, path, Request("Town", source=tmp_path.name, dry_run=dry_run, **options))
 
-    return run
+    yield run
+    # The next test may import the same file as another source.
+    with psycopg.connect(owner) as db:
+        db.execute("delete from core.crime_loads where publisher = %s", [tmp_path.name])
 
 
 def crimes(sizes, kinds=KINDS, **columns):

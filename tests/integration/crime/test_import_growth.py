@@ -75,8 +75,8 @@ def work(db: psycopg.Connection, rows: range) -> int:
     db.add_notice_handler(count)
     db.execute(
         """
-        select core.match_crimes(), core.find_missing_crimes(c, l), core.match_edition(l),
-            core.keep_missing_crimes(l), core.write_crimes()
+        select core.match_crimes(), core.find_missing_crimes(c, l),
+            core.settle_missing_crimes(l, null, '[]'), core.write_crimes()
         from core.cities as c, jsonb_populate_record(null::core.crime_loads,
             '{"time_zone": "UTC", "header": ["id"]}') as l
         """

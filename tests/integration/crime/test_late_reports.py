@@ -56,8 +56,8 @@ def test_a_file_of_late_additions_deletes_nothing(town: psycopg.Connection, tmp_
     assert (summary.read, summary.loaded, summary.removed) == (2, 2, 0)
     assert in_march(town) == 32
     assert summary.notes == [
-        "26 crimes of March 2024 are not in this file and were kept: "
-        "it holds too few others of that time, kind or place to replace them"
+        "27 crimes of March 2024 are not in this file and were kept. "
+        "If the file has all crimes of its period, run `saferoute import crime` with --replace"
     ]
 
 

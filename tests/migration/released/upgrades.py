@@ -36,6 +36,9 @@ CHANGED = {
     "core.contact_consents": {"address_digest"},
     # These flags become rows of core.owed_messages, and a count in core.alert_settings.
     "core.alerts": {"next_tier_at", "follow_up", "wrong_codes", "repeats"},
+    # Imports no longer compare the lines of crimes.
+    "core.crime_key": {"line_number"},
+    "core.crime_candidates": {"stood_line"},
 }
 RENAMED = {"core.held_contacts": "core.alert_recipients"}
 TABLES = """

@@ -8,7 +8,7 @@ set enable_mergejoin = 'off'
 set jit = 'off'
 set work_mem = '64MB'
 as $$
-insert into core.crime_candidates (source, source_id, published_at, action, stood_at, stood_in, stood_line)
+insert into core.crime_candidates (source, source_id, published_at, action, stood_at, stood_in)
 with months as (
     select
         c.source,
@@ -56,7 +56,7 @@ near as materialized (
         st_setsrid(st_pointfromgeohash(c.cell), 4326)::geography, p_city.walkable_bounds::geography, 295000
     )
 )
-select m.source, m.source_id, m.published_at, m.action, m.occurred_at, m.cell, m.line_number
+select m.source, m.source_id, m.published_at, m.action, m.occurred_at, m.cell
 from missing as m inner join near as n on n.cell = m.cell
 $$;
 

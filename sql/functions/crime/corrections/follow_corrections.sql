@@ -1,4 +1,4 @@
-create or replace function core.follow_corrections(p_load core.crime_loads) returns void
+create or replace function core.follow_corrections(p_load core.crime_loads, p_intent text) returns void
 language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 -- Force hash joins, because the statistics lack the imported rows. JIT would compile every plan that still has a loop.
@@ -12,7 +12,7 @@ begin
     if not exists (select from core.crime_namesakes) then
         return;
     end if;
-    perform core.pair_namesakes();
+    perform core.pair_namesakes(p_adds_strangers => p_intent is not distinct from 'add');
 
     -- A correction within a month takes the number of its crime. Any other row must not have a stored crime's number.
     with stored as materialized (
@@ -53,6 +53,6 @@ begin
 end
 $$;
 
-comment on function core.follow_corrections(core.crime_loads) is
+comment on function core.follow_corrections(core.crime_loads, text) is
 'Revises the result of core.match_crimes, which compares only equal source_ids. Afterwards a corrected row replaces '
 'its crime in any month, and a row with a reused id replaces nothing. Call core.note_namesakes later.';

@@ -5,7 +5,7 @@ as $$
 select format(
     case count(*)
         when 1 then '%s crime of %s is not in this file and was' else '%s crimes of %s are not in this file and were'
-    end || ' kept: it holds too few others of that time, kind or place to replace them',
+    end || ' kept. If the file has all crimes of its period, run `saferoute import crime` with --replace',
     to_char(count(*), 'FM999,999,999,999'),
     concat_ws(
         ' to ', to_char(min(k.published_at), 'FMMonth YYYY'),

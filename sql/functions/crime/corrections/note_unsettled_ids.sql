@@ -36,12 +36,6 @@ findings as (
     from ids as i where i.has_versions
     union all
     select
-        core.publishers_id(c.source_id) as id,
-        'Stored crimes that this file lacks: %s, such as %L. They were taken as withdrawn, because it has nearly all '
-        || 'the crimes around them. If that is wrong, import a file that has them' as sentence
-    from core.crime_candidates as c where c.action = 'removed' and c.reason = 'doubtful'
-    union all
-    select
         d.id,
         'Rejected rows with the id of a stored crime: %s, such as %L. That crime stays as it was, unless you fix and '
         || 'replay the row' as sentence
@@ -59,5 +53,5 @@ where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
 $$;
 
 comment on function core.note_unsettled_ids(core.crime_loads) is
-'Adds notes to the import summary on ids whose newest version is not known, because the file has several versions, '
-'only a damaged one, or none.';
+'Adds notes to the import summary on ids whose newest version is not known, because the file has several versions '
+'or only a damaged one.';

@@ -1,4 +1,4 @@
-create or replace function core.pair_namesakes() returns void
+create or replace function core.pair_namesakes(p_adds_strangers boolean default false) returns void
 language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 -- Force hash joins, because the statistics lack the imported rows. JIT would compile every plan that still has a loop.
@@ -22,7 +22,8 @@ begin
 
     update core.crime_namesakes as n set verdict = 'possible'
     from sources as s
-    where s.source = n.source and core.may_be_correction(n, s.reuse_after);
+    where s.source = n.source and core.may_be_correction(n, s.reuse_after)
+        and not (p_adds_strangers and core.is_stranger(n));
 
     -- The offences of one case share an id. Each round pairs the rows and crimes that are each other's best choice.
     loop
@@ -66,5 +67,6 @@ begin
 end
 $$;
 
-comment on function core.pair_namesakes() is
-'Decides which stored crime each imported row corrects, if any, and sets core.crime_namesakes.verdict.';
+comment on function core.pair_namesakes(boolean) is
+'Decides which stored crime each imported row corrects, if any, and sets core.crime_namesakes.verdict. With '
+'p_adds_strangers, a row that shares little more than its id with a crime is a further crime.';

@@ -1,7 +1,8 @@
 create or replace function core.compare_feed_changes(
-    p_city_id integer, p_publisher text, p_whole_digest text, p_file_digest text, p_withdrawn bigint, p_added bigint
+    p_city_id integer, p_publisher text, p_whole_digest text, p_file_digest text, p_withdrawn bigint, p_added bigint,
+    p_intent text default null
 ) returns core.crime_loads
-language plpgsql volatile strict security invoker
+language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 set jit = 'off'
 -- This SET clause makes PostgreSQL restore DateStyle on return.
@@ -71,14 +72,13 @@ begin
     if not core.follow_feed_corrections() then
         return null;
     end if;
-    if core.match_edition(v_load) is not null then
+    if core.settle_missing_crimes(v_load, p_intent, '[]') is not null then
         return null;
     end if;
-    perform core.keep_missing_crimes(v_load);
     perform core.leave_out_rows(v_load);
     return v_load;
 end
 $$;
 
-comment on function core.compare_feed_changes(integer, text, text, text, bigint, bigint) is
+comment on function core.compare_feed_changes(integer, text, text, text, bigint, bigint, text) is
 'Does the work of core.compare_crime_file for the changed months of a feed. core.crime_staging holds, numbered from 1, the p_withdrawn rows that the feed no longer has, its p_added new rows, and the other rows of those months. A correction is one withdrawn and one new row. So few rows show neither placeholders nor the order of dates, so they are read as the whole download p_whole_digest was. Returns the argument of core.store_feed_changes, or null if the caller must roll back and import all rows.';

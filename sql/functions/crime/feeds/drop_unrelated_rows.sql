@@ -18,4 +18,4 @@ where s.ctid = any(array(select unnest(i.row_ids) from ids as i where i.is_uncha
 $$;
 
 comment on function core.drop_unrelated_rows(integer, bigint, bigint) is
-'Deletes the staged rows that core.compare_feed_changes need not parse. Rows that share their id with a changed row stay, because they are numbered together. If a crime has vanished, all rows stay, because core.keep_missing_crimes judges by them.';
+'Deletes the staged rows that core.compare_feed_changes need not parse. Rows that share their id with a changed row stay, because they are numbered together. If a crime has vanished, all rows stay, because core.settle_missing_crimes judges by them.';

@@ -12,4 +12,4 @@ where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
 $$;
 
 comment on function core.leave_out_rows(core.crime_loads) is
-'Deletes and counts the rows of core.crime_candidates that are no crimes or repeat another, because they do not belong in the quarantine. Call it after core.keep_missing_crimes, which needs them to remove what an earlier import has stored of them.';
+'Deletes and counts the rows of core.crime_candidates that are no crimes or repeat another, because they do not belong in the quarantine. Call it after core.settle_missing_crimes, which needs them to remove what an earlier import has stored of them.';

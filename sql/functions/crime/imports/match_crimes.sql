@@ -13,7 +13,7 @@ declare
     v_few constant record := core.few_candidate_keys();
 begin
     with keys as materialized (
-        select k.source, k.source_id, k.occurred_at, k.cell, k.line_number
+        select k.source, k.source_id, k.occurred_at, k.cell
         from core.crime_key as k
         where (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
             and exists (select from core.crime_candidates as c where c.source = k.source and c.source_id = k.source_id and c.action = 'loaded')
@@ -24,7 +24,6 @@ begin
     update core.crime_candidates as c set
         stood_at = d.occurred_at,
         stood_in = d.cell,
-        stood_line = k.line_number,
         action = case
             when (d.occurred_at, d.cell, d.time_precision, d.category, d.published_category)
                 = (c.occurred_at, c.cell, c.time_precision, c.category, c.published_category)

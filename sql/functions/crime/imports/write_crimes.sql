@@ -51,19 +51,16 @@ begin
     on conflict do nothing;
 
     update core.crime_key as k
-    set occurred_at = c.occurred_at, cell = c.cell, published_at = c.published_at, line_number = c.line_number
+    set occurred_at = c.occurred_at, cell = c.cell, published_at = c.published_at
     from core.crime_candidates as c
     where c.action in ('loaded', 'replaced', 'unchanged') and k.source = c.source and k.source_id = c.source_id
-        and (
-            (k.occurred_at, k.cell, k.published_at) <> (c.occurred_at, c.cell, c.published_at)
-            or k.line_number is null and core.has_digest_id(k.source_id)
-        )
+        and (k.occurred_at, k.cell, k.published_at) <> (c.occurred_at, c.cell, c.published_at)
         and (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids));
 
     -- Use NOT EXISTS, because ON CONFLICT would look up every key twice. This is safe because only one import runs at a
     -- time.
-    insert into core.crime_key (source, source_id, occurred_at, cell, published_at, line_number)
-    select c.source, c.source_id, c.occurred_at, c.cell, c.published_at, c.line_number
+    insert into core.crime_key (source, source_id, occurred_at, cell, published_at)
+    select c.source, c.source_id, c.occurred_at, c.cell, c.published_at
     from core.crime_candidates as c
     where c.action in ('loaded', 'replaced')
         and not exists (

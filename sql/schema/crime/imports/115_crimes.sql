@@ -35,12 +35,10 @@ create table if not exists core.crime_key (
     occurred_at timestamptz not null,
     cell text collate "C" not null,
     published_at timestamptz not null,
-    line_number bigint,
     primary key (source, source_id)
 );
 comment on table core.crime_key is 'One row per crime, with the partition keys of its current version in core.crime_data. This table''s primary key keeps crimes unique. core.crime_data cannot do that itself, because a unique index on a partitioned table must include the partition keys.';
 comment on column core.crime_key.published_at is 'When the crime was reported, or when it occurred if the publisher gives no report date. An imported file replaces the stored crimes of the months that it covers, and this column determines a crime''s month.';
-comment on column core.crime_key.line_number is 'The crime''s line in the file that brought it, if known.';
 -- core.shown_crimes looks up users' reports by place and time.
 create index if not exists crime_key_reported_in on core.crime_key (cell, published_at) where source = 'people';
 -- A small import finds the crimes of its months and of its ids (core.publishers_id) without reading the others.

@@ -21,16 +21,14 @@ create unlogged table if not exists core.crime_candidates (
     action text not null,
     reason text,
     stood_at timestamptz,
-    stood_in text collate "C",
-    stood_line bigint
+    stood_in text collate "C"
 );
 comment on table core.crime_candidates is 'The parsed rows of the crime file that is being imported.';
 comment on column core.crime_candidates.area is 'The reporting area as the publisher names it.';
-comment on column core.crime_candidates.action is 'What the import does with the crime. For a row of the file it is "loaded", "replaced", "unchanged" or "rejected". A stored crime that is missing from the file has "removed" if it is to be deleted, or "nearby" if only core.match_edition may delete it. Within core.keep_missing_crimes it can have "kept".';
-comment on column core.crime_candidates.reason is 'Why the row is rejected: "fields" (wrong number of fields), "time" (no readable time), "future" (the time is in the future), "position" (no readable position), "outside" (over 300 km from the city''s streets) or "pile" (on a point that the publisher uses as a placeholder for secret or unknown places). Until core.leave_out_rows deletes the row, it can also be "no crime" or "repeat". A removed crime has "superseded" if a row corrects it, "rewritten" if a new edition has it, and "doubtful" if a file with only a part of its month lacks it.';
+comment on column core.crime_candidates.action is 'What the import does with the crime. For a row of the file it is "loaded", "replaced", "unchanged" or "rejected". A stored crime that is missing from the file has "removed" if it is to be deleted, or "nearby" if it lies beside the file''s first or last row. Within core.settle_missing_crimes it can have "kept".';
+comment on column core.crime_candidates.reason is 'Why the row is rejected: "fields" (wrong number of fields), "time" (no readable time), "future" (the time is in the future), "position" (no readable position), "outside" (over 300 km from the city''s streets) or "pile" (on a point that the publisher uses as a placeholder for secret or unknown places). Until core.leave_out_rows deletes the row, it can also be "no crime" or "repeat". A removed crime has "superseded" if a row corrects it, and "rewritten" if a new edition has it.';
 comment on column core.crime_candidates.stood_at is 'The occurred_at of the crime''s earlier version in core.crime_data.';
 comment on column core.crime_candidates.stood_in is 'The cell of the crime''s earlier version in core.crime_data.';
-comment on column core.crime_candidates.stood_line is 'The crime''s line_number in core.crime_key.';
 
 create unlogged table if not exists core.crime_namesakes (
     line_number bigint not null,

@@ -197,7 +197,7 @@ def test_the_changes_of_a_feed_follow_marks_and_added_hours(db, portal, run, mon
     assert publish() == (True, 102)
 
 
-def test_a_feed_without_ids_follows_an_edition_and_stops_at_a_doubtful_one(db, portal, run):
+def test_a_feed_without_ids_follows_even_a_doubtful_edition(db, portal, run):
     portal.rows = [row | {"case_number": ""} for row in portal.rows]
     run("cities", "add", "Town")
     portal.rows = [
@@ -208,16 +208,30 @@ def test_a_feed_without_ids_follows_an_edition_and_stops_at_a_doubtful_one(db, p
     run("feeds", "refresh")
     assert len(db.execute(CRIMES).fetchall()) == 120
 
-    before = db.execute(WRITTEN).fetchall()
+    before = db.execute(CRIMES).fetchall()
     portal.rows = [
         row | {"occurred": other["occurred"]}
         for row, other in zip(portal.rows, portal.rows[::-1], strict=True)
     ]
     portal.rows = [row | {"lat": f"{87.407 - float(row['lat']):.6f}"} for row in portal.rows]
     portal.edition += 1
-    assert "new edition or further crimes" in run("feeds", "refresh", code=2)
-    assert "new edition or further crimes" in run("feeds", "list")
-    assert db.execute(WRITTEN).fetchall() == before
+    run("feeds", "refresh")
+    found = db.execute(CRIMES).fetchall()
+    assert len(set(found) - set(before)) == len(found) == 120
+
+
+@pytest.mark.parametrize(("has_other_feed", "total"), [(False, 110), (True, 120)])
+def test_a_counted_feed_replaces_unless_it_shares_its_source(
+    db, portal, run, has_other_feed, total
+):
+    run("cities", "add", "Town")
+    [(source,)] = db.execute("select source from core.feeds where content = 'crimes'")
+    if has_other_feed:
+        run("feeds", "add", "Town", portal.url + ADDRESSES["carto"], "--source", source)
+    del portal.rows[5:115:11]
+    portal.edition += 1
+    run("feeds", "refresh")
+    assert len(db.execute(CRIMES).fetchall()) == total
 
 
 def test_a_table_that_restarts_with_the_year_is_imported(db, portal, run):
