@@ -169,6 +169,14 @@ def test_a_cut_file_loses_few_crimes_and_each_flag_gives_its_total(shared_db, se
     assert total("add") == len(rows) + (0 if has_ids else len(set(cut) - before))
 
 
+def test_a_cut_and_rounded_edition_does_not_double_the_crimes_of_one_address(shared_db):
+    dice = random.Random(16)
+    rows = crimes(dice, 200, DAY)
+    publish(shared_db, rows + rows[:15])
+    rounded = [row._replace(lon=round(row.lon, 3), lat=round(row.lat, 3)) for row in rows]
+    assert publish(shared_db, rounded) == 215
+
+
 def by_kind(rows):
     return sorted(rows, key=lambda row: row.kind)
 

@@ -12,22 +12,28 @@ with removed as (
     select c.* from core.crime_candidates as c where c.action = 'removed'
 ),
 
+-- A new edition may have rounded its positions by 50 m, so its crimes are compared on a grid ten times as wide.
+editions as (
+    select distinct c.source, 0.005::float8 as degrees from removed as c where c.reason = 'rewritten'
+),
+
 missing as (
     select
         c.source, c.source_id, c.published_at, c.reason, d.cell, core.publishers_id(c.source_id) as id,
         st_geohash(d.geom, 8) as spot, lower(d.published_category) as kind,
         date_trunc('minute', d.occurred_at) as minute,
-        case when d.time_precision <> 'exact' then st_geohash(d.geom, 8) else d.cell end as place
+        core.place_of_crime(d.geom, d.time_precision, e.degrees) as place
     from core.crimes_in_cells(array(select stood_in from removed), array(select stood_at from removed)) as d
     inner join removed as c on d.source = c.source and d.source_id = c.source_id
+    left join editions as e on c.source = e.source
 ),
 
 -- A new row may be a stored crime under another id, for example after a spreadsheet has reformatted the ids.
 new_rows as (
     select
         c.source, lower(c.published_category) as kind, date_trunc('minute', c.occurred_at) as minute,
-        case when c.time_precision <> 'exact' then st_geohash(c.geom, 8) else c.cell end as place, count(*) as crimes
-    from core.crime_candidates as c
+        core.place_of_crime(c.geom, c.time_precision, e.degrees) as place, count(*) as crimes
+    from core.crime_candidates as c left join editions as e on c.source = e.source
     where c.action = 'loaded'
     group by 1, 2, 3, 4
 ),
@@ -49,8 +55,8 @@ select m.source, m.source_id, m.published_at, m.cell, m.kind, case
     when m.reason = 'superseded' then 'corrected'
     when m.source_id = any(i.dismissed) then 'dismissed'
     when m.reason = 'rewritten' then 'rewritten'
-    -- One new row stands for only one stored crime.
-    when count(*) filter (where m.reason is null) over alike <= n.crimes then 'rewritten'
+    -- One new row stands for only one stored crime, so those that are already accounted for come first.
+    when row_number() over alike <= n.crimes then 'rewritten'
     when m.spot = any(i.spots) then 'redated'
     when i.is_damaged then 'hidden'
     else 'omitted'
@@ -58,7 +64,7 @@ end as fate
 from missing as m
 left join new_rows as n on m.source = n.source and m.kind = n.kind and m.minute = n.minute and m.place = n.place
 left join ids as i on m.source = i.source and m.id = i.id
-window alike as (partition by m.minute, m.place, m.kind, m.source order by m.source_id)
+window alike as (partition by m.minute, m.place, m.kind, m.source order by m.reason nulls last, m.source_id)
 $$;
 
 comment on function core.missing_crimes() is
