@@ -6,7 +6,7 @@ select case core.risk_verdict(p_city_id)
         then
             'Past crimes in this city predicted later violence no better than chance, '
             || 'so the risk says little about being attacked.'
-    when 'too few crimes' then 'There is too little data on violence in this city to rely on the risk.'
+    when 'too few crimes' then 'This city has too little data to rely on the risk.'
 end
 $$;
 
