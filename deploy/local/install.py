@@ -1,7 +1,8 @@
 """`python install.py ARGUMENT...`: do what `pip install ARGUMENT...` does, but with uv.
 
-uv is several times as fast, but ignores pip's settings, so they are translated here. If uv fails
-for any reason, pip does the work. This runs in an empty environment, so it imports no package.
+uv is several times as fast, but ignores pip's settings, so they are translated here. If one of
+them is unknown, or if uv fails, pip does the work. This runs in an empty environment, so it imports
+no package.
 """
 
 import os
@@ -23,20 +24,26 @@ _VARIABLES = {
     "proxy": ("HTTP_PROXY", "HTTPS_PROXY"),
     "cert": ("SSL_CERT_FILE",),
     "client-cert": ("SSL_CLIENT_CERT",),
+    "constraint": ("UV_CONSTRAINT",),
 }
 """uv's variables for each of pip's settings. Unlike arguments, other users cannot read them."""
-_WITHOUT_VARIABLE = ("no-index", "no-binary", "only-binary")
-"""With one of these settings only pip installs, because uv would succeed in disregard of it."""
+_HARMLESS = {
+    *("break-system-packages", "cache-dir", "config-file", "default-timeout"),
+    *("disable-pip-version-check", "no-color", "no-input", "progress-bar", "quiet"),
+    *("require-virtualenv", "retries", "root-user-action", "timeout", "verbose"),
+}
+"""pip's settings that decide neither what is installed nor where it comes from."""
 
 
 def pip_settings() -> dict[str, str]:
     """Return the settings that `pip install` would use, from its files and the environment."""
-    listed = subprocess.check_output([*_PIP, "config", "list"], text=True).splitlines()
+    loud = os.environ | {"PIP_QUIET": "0"}  # A quiet pip would list nothing.
+    listed = subprocess.check_output([*_PIP, "config", "list"], text=True, env=loud).splitlines()
     return {
         name.removeprefix(section): literal_eval(value)
         for section in ("global.", "install.", ":env:.")
         for name, _, value in (line.partition("=") for line in listed)
-        if name.startswith(section)
+        if name.startswith(section) and literal_eval(value)  # pip ignores an empty value.
     }
 
 
@@ -54,7 +61,7 @@ def uv_environment(settings: dict[str, str]) -> dict[str, str]:
 def install_with_uv(arguments: list[str]) -> bool:
     """Install the packages, and return whether that succeeded."""
     settings = pip_settings()
-    if any(map(settings.get, _WITHOUT_VARIABLE)):
+    if settings.keys() - _VARIABLES.keys() - _HARMLESS:
         return False
     if not find_spec("uv"):
         subprocess.run([*_INSTALL, "-r", _LOCK], capture_output=True)
@@ -62,7 +69,16 @@ def install_with_uv(arguments: list[str]) -> bool:
     # Like pip, search all indexes and write bytecode. Copies keep the cache's modes out of .venv.
     command += ["--index-strategy=unsafe-best-match", "--compile-bytecode", "--link-mode=copy"]
     command += ["--system-certs", f"--python={sys.executable}", *arguments]
-    return not subprocess.run(command, env=uv_environment(settings)).returncode
+    environment = uv_environment(settings)
+    if "-r" in arguments:
+        # With --require-hashes, uv takes only constraints of one version, so a dry run checks them.
+        if "UV_CONSTRAINT" in environment:
+            if subprocess.run([*command, "--dry-run"], env=environment).returncode:
+                return False
+            del environment["UV_CONSTRAINT"]
+        # Unlike pip, uv would otherwise add what a lock file lacks, without a hash.
+        command.append("--require-hashes")
+    return not subprocess.run(command, env=environment).returncode
 
 
 if __name__ == "__main__":

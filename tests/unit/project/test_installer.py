@@ -20,15 +20,15 @@ pytest.importorskip("uv", reason="pip has installed this environment")
 WHEEL = "made_up-1-py3-none-any.whl"
 
 
-def wheel():
+def wheel(name="made_up"):
     buffer = BytesIO()
     with ZipFile(buffer, "w") as archive:
-        archive.writestr("made_up.py", "")
-        archive.writestr("made_up-1.dist-info/RECORD", "")
-        metadata = "Metadata-Version: 2.1\nName: made-up\nVersion: 1\n"
-        archive.writestr("made_up-1.dist-info/METADATA", metadata)
+        archive.writestr(f"{name}.py", "")
+        archive.writestr(f"{name}-1.dist-info/RECORD", "")
+        metadata = f"Metadata-Version: 2.1\nName: {name}\nVersion: 1\n"
+        archive.writestr(f"{name}-1.dist-info/METADATA", metadata)
         description = "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
-        archive.writestr("made_up-1.dist-info/WHEEL", description)
+        archive.writestr(f"{name}-1.dist-info/WHEEL", description)
     return buffer.getvalue()
 
 
@@ -48,14 +48,18 @@ def install(tmp_path):
                 page = f'<!doctype html><a href="{WHEEL}">{WHEEL}</a>'.encode()
                 respond(self, 200, page, {"Content-Type": "text/html"})
 
-    def run(settings, digest=None):
+    def run(settings, digest=None, more=""):
         (tmp_path / WHEEL).write_bytes(content)
         (tmp_path / "pip.conf").write_text(settings.format(url=url, folder=tmp_path))
+        (tmp_path / "banned").write_text("made-up!=1")
+        (tmp_path / "capped").write_text("made-up<2")
         digest = digest or sha256(content).hexdigest()
-        (tmp_path / "lock").write_text(f"made-up==1 --hash=sha256:{digest}")
+        (tmp_path / "lock").write_text(f"made-up==1 --hash=sha256:{digest}\n{more}")
         script = REPOSITORY / "deploy/local/install.py"
         command = [sys.executable, script, "-r", "lock", "--target", "site"]
         variables = {"PATH": os.environ["PATH"], "HOME": tmp_path, "PIP_CONFIG_FILE": "pip.conf"}
+        # Whatever goes round the mirror meets a closed port, and not the public index.
+        variables["HTTPS_PROXY"] = f"http://127.0.0.1:{free_port()}"
         subprocess.run(command, cwd=tmp_path, env=variables, check=False)
         record = tmp_path / "site/made_up-1.dist-info/INSTALLER"
         return record.read_text().strip() if record.exists() else None
@@ -70,6 +74,12 @@ def install(tmp_path):
         ("[global]\nindex-url = {url}/simple", "uv"),
         ("[install]\nindex-url = http://mirror.invalid/simple\nproxy = {url}", "uv"),
         ("[global]\nno-index = true\nfind-links = {folder}", "pip"),
+        ("[global]\nindex-url = {url}/simple\nquiet = 1", "uv"),
+        ("[global]\nindex-url = {url}/simple\n[install]\nindex-url =", "uv"),
+        ("[global]\npypi-url = {url}/simple", "pip"),
+        ("[global]\nindex-url = {url}/simple\nno-cache-dir = true", "pip"),
+        ("[global]\nindex-url = {url}/simple\nconstraint = {folder}/banned", None),
+        ("[global]\nindex-url = {url}/simple\nconstraint = {folder}/capped", "uv"),
     ],
 )
 def test_the_packages_come_from_where_pip_would_get_them(install, settings, installer):
@@ -78,6 +88,12 @@ def test_the_packages_come_from_where_pip_would_get_them(install, settings, inst
 
 def test_a_file_without_the_locked_hash_is_not_installed(install):
     assert install("[global]\nindex-url = {url}/simple", "0" * 64) is None
+
+
+def test_a_package_without_a_hash_is_not_installed(install, tmp_path):
+    other = tmp_path / WHEEL.replace("made_up", "other")
+    other.write_bytes(wheel("other"))
+    assert install("[global]\nindex-url = {url}/simple", more=other) is None
 
 
 def test_ctrl_c_during_a_download_prints_no_traceback(tmp_path):
