@@ -178,7 +178,7 @@ def remove(name: Name, dry_run: DryRun = False, yes: Yes = False) -> None:
     with upkeep.connect() as connection:
         name = stored_name(connection, name)
         if _has_only_regions_left(connection, name):
-            typer.echo(f"{name} was removed before. Only its database partitions are left.")
+            typer.echo(f"{name} was removed before. Only its regions were left.")
         else:
             _remove_city(connection, name, dry_run=dry_run, yes=yes)
     if not dry_run:

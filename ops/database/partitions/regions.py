@@ -117,6 +117,8 @@ def remove_regions_of(city: str) -> None:
     except OperatorError as problem:
         typer.echo(f"The empty partitions of {city} could not be removed yet: {problem}.")
         return
+    if is_city_gone and len(kept) < len(released):
+        typer.echo(f"Removed the regions of {city} that were empty, with their partitions.")
     if kept and is_city_gone:
         typer.echo(
             f"The partitions of the regions {', '.join(kept)} stay, because they hold people's "
@@ -157,7 +159,13 @@ def list_regions(as_json: console.AsJson = False) -> None:
             " sum(row_estimate)::bigint as row_estimate, sum(bytes)::bigint as bytes"
             " from ops.region_leaves group by prefix order by prefix"
         )
-        console.show(cursor.fetchall(), as_json)
+        regions = cursor.fetchall()
+    shown = [region for region in regions if as_json or region["leaves"]] or regions
+    console.show(shown, as_json)
+    if hidden := len(regions) - len(shown):
+        typer.echo(
+            f"{hidden:,} further regions have no leaves, and cost nothing. --json lists them."
+        )
 
 
 @app.command("suggest")
@@ -200,7 +208,11 @@ def _change(action: str, prefix: str, dry_run: bool, as_json: bool) -> None:
                 repartition.carry_out(connection, remaining)
                 remaining = repartition.plan(connection, f"{action}_plan", prefix)
                 steps += remaining
-        console.show([step.row() for step in steps], as_json)
+        if steps or as_json:
+            console.show([step.row() for step in steps], as_json)
+        if not as_json:
+            outcome = "would replace" if dry_run else "is complete, and has replaced"
+            typer.echo(f"The {action} of {prefix} {outcome} leaves in {len(steps):,} periods.")
 
 
 def _change_region(connection: psycopg.Connection, action: str, prefix: str) -> None:

@@ -250,8 +250,9 @@ problems as (
             (
                 1, f.unlisted_leaves > 0,
                 format(
-                    'Leaves are of no region (%s): a split or merge did not come to its end. Run it again.',
-                    f.unlisted_leaves
+                    'Leaves are of no region (%s): a split or merge did not come to its end. Run %s.',
+                    f.unlisted_leaves,
+                    coalesce(case when f.unlisted_leaves > 0 then ops.unfinished_region_change() end, 'it again')
                 )
             ),
             (

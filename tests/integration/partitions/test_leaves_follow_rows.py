@@ -79,6 +79,21 @@ def test_one_split_divides_a_city_that_fills_its_region(db, partitions):
     assert dict(db.execute(ROWS_BY_LEAF).fetchall()) == {"e": 3200, "default": 0}
 
 
+@pytest.mark.parametrize(
+    ("regions", "action", "prefix"), [(["e"], "split", "ez3"), (["ez3f", "ey"], "merge", "e")]
+)
+def test_check_and_health_name_the_command_that_was_interrupted(
+    db, partitions, regions, action, prefix
+):
+    fill(db, regions, {"ez3f": 10})
+    db.execute(f"select core.{action}_region(%s)", [prefix])
+    command = f"saferoute partitions {action} {prefix}"
+    assert findings(db)[-1][1].endswith(f"run `{command}`")
+    assert f"Run {command}." in str(db.execute("table ops.partition_health").fetchall())
+    partitions(action, prefix)
+    assert [level for level, _ in findings(db)] == ["ok"]
+
+
 def test_check_names_a_leaf_that_has_grown(db, partitions):
     fill(db, ["e"], {"ez3f": 100})
     db.execute("reset role")
