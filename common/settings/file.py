@@ -18,6 +18,7 @@ from pydantic_settings import BaseSettings
 from common.system.edited_files import UNDECODED, read_text
 
 _SINGLE_QUOTED = re.compile(r"[^=]*=\s*'")
+_QUOTED = re.compile(r"""[^=]*=\s*['"]""")
 # If a closing quote is missing, a later quote may end the value, which then holds such a line.
 _SWALLOWED_LINE = re.compile(r"\n\s*(#|(export\s+)?SAFEROUTE_\w+\s*=)", re.IGNORECASE)
 
@@ -89,9 +90,14 @@ def _setting(binding: Binding) -> tuple[str, str]:
     """Return the name and the value. Raises ValueError if the line has a slip."""
     name, value = binding.key, binding.value
     if name is None or value is None or {"'", '"'} & set(name):
-        raise ValueError("cannot be read. Write it as NAME='value', and check its quotes")
+        raise ValueError(
+            "cannot be read. Write it as NAME='value', and check its quotes and backslashes"
+        )
     if _SWALLOWED_LINE.search(value):
         raise ValueError("lacks its closing quote. Add it")
+    is_bare = not _QUOTED.match(binding.original.string)
+    if is_bare and value.endswith(("'", '"')) and value.count(value[-1]) % 2:
+        raise ValueError("lacks its opening quote. Add it, or put the whole value in quotes")
     if UNDECODED.search(name + value):
         raise ValueError("is in another encoding. Save the file as UTF-8")
     return name, value

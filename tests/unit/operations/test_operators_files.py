@@ -57,6 +57,8 @@ def file(tmp_path, monkeypatch):
         b"SAFEROUTE_WORKER_PASSWORD'secret'",
         b"SAFEROUTE_WORKER_PASSWORD'secret=='",
         b"SAFEROUTE_WORKER_PASSWORD: secret",
+        b"SAFEROUTE_WORKER_PASSWORD=secret'",
+        b'SAFEROUTE_WORKER_PASSWORD=secret" # new',
         b"secret",
         b"SAFEROUTE_WORKER_PASSWORD='secret\xe9'",
         b'SAFEROUTE_WORKER_PASSWORD="secret${NOT_SET_ANYWHERE}"',
