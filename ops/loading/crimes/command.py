@@ -151,6 +151,8 @@ def import_files(files: Sequence[Path], request: Request) -> Summary:
         summary = load(settings().owner_conninfo, crime_sources.readable(found[0]), request)
         failures: list[str] = []
     else:
+        if request.intent is Intent.REPLACE:
+            request = _replacing_together(found, request)
         summary, failures = _load_each(found, request)
     if not dry_run:
         fill_after_import()
@@ -177,6 +179,25 @@ def trial(files: Sequence[Path], request: Request) -> Summary:
     """Return what an import of the files would do, without printing or writing anything."""
     conninfo, dry = settings().owner_conninfo, replace(request, dry_run=True)
     return _combine([(f.name, load(conninfo, f, dry)) for f in crime_sources.find(files)[0]])
+
+
+def _replacing_together(files: Sequence[Source | Unreadable], request: Request) -> Request:
+    """Try all files, and return a request with which none removes the crimes of another.
+
+    If one cannot be loaded, it may have the crimes that seem to be missing, so nothing is replaced.
+    """
+    dry, held = replace(request, dry_run=True), list[dict[str, Any]]()
+    for file in files:
+        try:
+            summary = load(settings().owner_conninfo, crime_sources.readable(file), dry)
+        except FileError:
+            echo(
+                printable(f"--replace is ignored, because {file.name} cannot be loaded."), err=True
+            )
+            return replace(request, intent=None)
+        dry = replace(dry, replaced=(*dry.replaced, *summary.replaced_periods))
+        held += summary.held_crimes
+    return replace(request, replaced=tuple(held))
 
 
 def _load_each(files: Sequence[Source | Unreadable], request: Request) -> tuple[Summary, list[str]]:

@@ -38,6 +38,8 @@ select count(*) > 0 from core.crime_rejects inner join core.crime_loads using (l
 where publisher = %s and settled_at is null
 """
 _PERIODS = "select coalesce(jsonb_agg(p), '[]') from core.file_periods(%s::core.crime_loads) as p"
+_HELD = "select coalesce(jsonb_agg(h), '[]') from core.held_crimes(%s) as h"
+_TWINS = "select core.twin_source_note(%s::core.crime_loads)"
 _MOST_HIDDEN = 10
 """A file with more rejected rows and no sound one is a broken export, and must remove nothing."""
 _PAGE_SIZES = (1000, 2000)
@@ -80,8 +82,8 @@ class Request:
     inherits: bool = True
     """Whether options pass from one file of the source to the next. A feed has its own."""
     intent: Intent | None = None
-    replaced: tuple[dict[str, str], ...] = ()
-    """The periods that the command's earlier files have replaced. This file adds to them."""
+    replaced: tuple[dict[str, Any], ...] = ()
+    """What the command's other files have, as `core.settle_missing_crimes` takes it."""
 
 
 def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
@@ -222,9 +224,13 @@ def _import(
             how = [reading.time_zone, is_day_first, request.keeps_piles]
             intent = [request.intent, Jsonb(request.replaced)]
             read = _value(connection, compare, values + how + intent)
+        twins, replaced, held = None, [], []
         if request.intent is not Intent.ADD:
             _check_other_sources(connection, city_id, chosen.publisher, path, digest)
-        replaced = _value(connection, _PERIODS, [read]) if request.intent is Intent.REPLACE else []
+            twins = _value(connection, _TWINS, [read])
+        if request.intent is Intent.REPLACE:
+            replaced = _value(connection, _PERIODS, [read])
+            held = _value(connection, _HELD, [Jsonb(request.replaced)])
         if not request.dry_run:
             staging.make_months(connection, conninfo)
         with bar("Loading"):
@@ -247,6 +253,7 @@ def _import(
         decoding.assumed,
         *summary["notes"],
         offsets["note"],
+        twins,
         reading.is_guessed and readings.note_new_source(chosen.publisher, earlier),
     ]
     if summary["read"] in _PAGE_SIZES and not request.is_counted:
@@ -261,6 +268,7 @@ def _import(
         publisher=chosen.publisher,
         mapping=reading.mapping,
         replaced_periods=replaced,
+        held_crimes=held,
     )
 
 

@@ -41,6 +41,8 @@ class Summary:
     """The value of `--map`, as given or guessed. It is None for a known format."""
     replaced_periods: list[dict[str, str]] = field(default_factory=list)
     """The rows of `core.file_periods`, if the file was imported with `--replace`."""
+    held_crimes: list[dict[str, Any]] = field(default_factory=list)
+    """Likewise, the rows of `core.held_crimes`."""
 
     def reasons(self, *, with_lines: bool = True) -> Counter[str]:
         """Count the rejected rows by reason.

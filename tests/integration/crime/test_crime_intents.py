@@ -3,6 +3,7 @@
 import bz2
 import json
 import random
+import re
 import zipfile
 
 import psycopg
@@ -83,6 +84,36 @@ def test_the_files_of_one_command_replace_their_period_together(own_db, bring):
     bring(robberies, thefts)
     bring(robberies[:90], thefts[:80], flags=["--replace"])
     assert total(own_db) == 170
+
+
+@pytest.mark.parametrize("columns", [COLUMNS, COLUMNS.removeprefix("id=id,")])
+def test_the_pages_of_a_download_remove_only_what_all_of_them_lack(own_db, bring, columns):
+    bring(rows := crimes(200), columns=columns)
+    for flags in (["--replace", "--dry-run"], ["--replace"]):
+        said = bring(rows[:100], rows[100:190], flags=flags, columns=columns)
+        assert re.search(r"removed +10\b", said), said
+    assert total(own_db) == 190
+
+
+def test_replace_removes_nothing_if_one_of_its_files_is_damaged(own_db, bring, tmp_path):
+    bring(rows := crimes(200))
+    (damaged := tmp_path / "page-2.csv.bz2").write_bytes(bz2.compress(text(rows).encode())[:200])
+    assert "--replace is ignored" in bring(rows[:100], damaged, flags=["--replace"], code=2)
+    assert total(own_db) == 200
+
+
+@pytest.mark.parametrize("flags", [[], ["--replace"]])
+def test_a_crime_whose_row_is_damaged_is_not_missing(own_db, bring, flags):
+    bring(rows := crimes(200))
+    damaged = [(row[0], "n/a", *row[2:]) for row in rows[150:]]
+    assert "not in this file" not in bring(rows[:150] + damaged, flags=flags)
+    assert total(own_db) == 200
+
+
+@pytest.mark.parametrize("columns", [COLUMNS, COLUMNS.removeprefix("id=id,")])
+def test_a_second_download_under_another_source_gets_a_warning(bring, columns):
+    assert "count twice" not in bring(rows := crimes(50), columns=columns)
+    assert "count twice" in " ".join(bring(rows[::-1], source="plice", columns=columns).split())
 
 
 def test_a_file_of_another_source_needs_add(own_db, bring):

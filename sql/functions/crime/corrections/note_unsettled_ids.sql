@@ -19,15 +19,6 @@ with ids as materialized (
     group by c.source, core.publishers_id(c.source_id)
 ),
 
--- A row without a readable time has no source_id.
-damaged as materialized (
-    select c.source, core.trim_field(s.fields[(p_load.columns ->> 'id')::integer]) as id
-    from core.crime_candidates as c inner join core.crime_staging as s on c.line_number = s.line_number
-    where c.action = 'rejected' and not core.is_publishers_word(c)
-    except
-    select i.source, i.id from ids as i
-),
-
 findings as (
     select
         i.id,
@@ -39,7 +30,7 @@ findings as (
         d.id,
         'Rejected rows with the id of a stored crime: %s, such as %L. That crime stays as it was, unless you fix and '
         || 'replay the row' as sentence
-    from damaged as d
+    from core.damaged_ids(p_load) as d
     where (
         select bool_and(k.source_id not like '%#fixed%') from core.crime_key as k
         where core.publishers_id(k.source_id) = d.id and k.source = d.source

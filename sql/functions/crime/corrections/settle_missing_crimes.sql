@@ -15,6 +15,15 @@ begin
     delete from core.crime_candidates as c
     using jsonb_to_recordset(p_replaced) as r (source text, period tstzmultirange)
     where c.action in ('removed', 'nearby') and c.reason is null and c.source = r.source and c.published_at <@ r.period;
+    delete from core.crime_candidates as c
+    using (
+        select r.source, unnest(r.held) as source_id from jsonb_to_recordset(p_replaced) as r (source text, held text[])
+    ) as h
+    where c.action in ('removed', 'nearby') and c.source = h.source and c.source_id = h.source_id;
+    if p_load.columns ? 'id' and exists (select from core.crime_candidates as c where c.action = 'rejected') then
+        delete from core.crime_candidates as c using core.damaged_ids(p_load) as d
+        where c.action in ('removed', 'nearby') and c.source = d.source and core.publishers_id(c.source_id) = d.id;
+    end if;
     if not exists (select from core.crime_candidates as c where c.action in ('removed', 'nearby')) then
         return null;
     end if;
@@ -55,4 +64,5 @@ comment on function core.settle_missing_crimes(core.crime_loads, text, jsonb) is
 'core.match_edition if the import cannot go on, and otherwise null. p_intent says what the file is. With "replace", it '
 'has all crimes of its period (core.file_periods). With "feed", it has all crimes of its window '
 '(core.keep_aged_crimes). With "add", it has further crimes. With null, core.keep_missing_crimes decides. p_replaced '
-'lists the periods that earlier files of the same command have replaced, whose crimes therefore stay.';
+'lists what the command''s other files have, which therefore stays: the periods that earlier ones have replaced, and '
+'the crimes that later ones hold (core.held_crimes).';
