@@ -73,9 +73,6 @@ select (select count(*) from core.road_links), (select count(*) from core.crime_
         join pg_class on oid = relid where isleaf),
     pg_database_size(current_database())
 """
-# The data are loaded without a WAL archive. If the server noticed that gap, it would make a backup
-# of ten minutes during the first steps.
-_POSTPONE_CATCH_UP = "update core.last_backup set examined_at = now() + interval '10 years'"
 _EXPIRE_OLDEST_DAY = """
 update partman.part_config set retention = (
     select current_date - min(upper_bound)::date from core.periods('core.journey_points')
@@ -139,7 +136,7 @@ def build(server: OneServer, is_trial: bool) -> None:
         stage("analytics", lambda: server.saferoute("refresh-analytics"))
         stage("vacuum", lambda: db.execute("vacuum analyze"))
         filled = year.fill(conninfo(db), users, _POSITIONS_A_WALK)
-        db.execute(_POSTPONE_CATCH_UP)
+        db.execute("update core.last_backup set examined_at = null")
         built = Contents(users, *db.execute(_COUNTS).fetchall()[0], filled)
     (server.folder / "contents.json").write_text(json.dumps(asdict(built)))
 

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
+from threading import Event
 
 import psycopg
 
@@ -21,9 +22,12 @@ from ops.plan import usage
 from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.support.certificates import write_certificate
 from tests.support.ports import free_port
+from tests.support.threads import in_background
 
 FOLDER = Path("/var/tmp/saferoute-capacity")
 _ISOLATED = "CAPACITY_ISOLATED_PID"
+_EXAMINED = "update core.last_backup set examined_at = %s::timestamptz"
+_POSTPONING_S = 20
 
 
 def isolate() -> None:
@@ -121,10 +125,30 @@ class OneServer:
                 self.saferoute("stack", "up", "--certificate", folder, **trust)
                 with self.connect() as db:
                     db.execute(WITHOUT_RATES)
-                yield provider
+                with self._backups_unexamined():
+                    yield provider
             finally:
                 self.saferoute("stack", "down")
                 provider.terminate()
+
+    @contextmanager
+    def _backups_unexamined(self) -> Iterator[None]:
+        """Keep the server from examining its backups, by noting that it has just done so.
+
+        The data were loaded without a WAL archive. If the server noticed that gap, it would make a
+        backup of ten minutes during the first steps.
+        """
+        stop = Event()
+
+        def postpone() -> None:
+            with self.connect() as db:
+                db.execute(_EXAMINED, ["now"])
+                while not stop.wait(_POSTPONING_S):
+                    db.execute(_EXAMINED, ["now"])
+                db.execute(_EXAMINED, [None])  # The next start then has five minutes.
+
+        with in_background([postpone], stop):
+            yield
 
     @property
     def provider_url(self) -> str:
