@@ -5,7 +5,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_config constant jsonb := core.partman_config(p_parent);
-    v_has_expired constant boolean := (p_upper <= now() - core.retention_of(v_config ->> 'retention')) is true;
+    v_has_expired constant boolean := (p_upper <= now() - ops.retention_of(v_config ->> 'retention')) is true;
     v_table regclass;
 begin
     if not (v_has_expired and core.keeps_retired_tables(p_parent)) then

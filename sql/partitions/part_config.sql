@@ -4,7 +4,7 @@ language sql stable parallel safe security definer
 rows 2
 set search_path = core, public, pg_temp
 as $$
-select s.parent, c.premake, core.retention_of(c.retention)
+select s.parent, c.premake, ops.retention_of(c.retention)
 from partman.part_config as c
 inner join core.partition_sets as s on core.qualified_name(s.parent) = c.parent_table
 $$;

@@ -67,7 +67,7 @@ where m.says is not null
 union
 select 'problem', core.retention_advice(r.kept_for::text, r.name || ' in core.retentions')
 from core.retentions as r
-where r.needs_choice and r.kept_for is not null and core.retention_of(r.kept_for::text) is null
+where r.needs_choice and r.kept_for is not null and ops.retention_of(r.kept_for::text) is null
 union
 select 'warning',
     'our triggers on partman.part_config are missing, so pg_partman accepts settings that lose data. Run '

@@ -10,4 +10,4 @@ select format(
 $$;
 
 comment on function core.retention_advice(text, text) is
-'Returns the message about a retention that core.retention_of does not accept. p_place says where it is set.';
+'Returns the message about a retention that ops.retention_of does not accept. p_place says where it is set.';

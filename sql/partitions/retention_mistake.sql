@@ -13,7 +13,7 @@ begin
             'pg_partman does not know %1$s, so nothing expires. Run `select core.register_partitions(%1$L)`',
             core.qualified_name(p_parent)
         );
-    elsif v_config ->> 'retention' is not null and core.retention_of(v_config ->> 'retention') is null then
+    elsif v_config ->> 'retention' is not null and ops.retention_of(v_config ->> 'retention') is null then
         return v_advice;
     end if;
     return null;

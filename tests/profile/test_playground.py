@@ -51,7 +51,7 @@ async def test_the_visitor_answers_an_alarm(
     await choose(page, "Play a walk", "takes the safest way")
     strip = page.get_by_role("region", name="What the platform did")
     await expect(strip).to_contain_text(re.compile(r"api\.record_points\s*primary.* \d+×"))
-    await expect(strip).to_contain_text(re.compile(r"core\.journey_points_p[\d_]+_sp\w\w took"))
+    await expect(strip).to_contain_text(re.compile(r"core\.journey_points_p[\d_]+_s took"))
     await choose(page, choice, "may need help")
     await page.get_by_role("button", name="Answer as Sam").click()
     await page.frame_locator("iframe").locator("#care").press("Enter")

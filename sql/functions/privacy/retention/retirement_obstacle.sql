@@ -15,7 +15,7 @@ select case
             when c.retention is null or p_period.upper_bound > now() - c.retention then 'part_config still keeps it'
             when p_period.upper_bound > ops.believed_now() - c.retention then 'the clock has only just leapt ahead'
         end
-        from core.retention_of(core.partman_config(p_period.parent) ->> 'retention') as c (retention)
+        from ops.retention_of(core.partman_config(p_period.parent) ->> 'retention') as c (retention)
     )
 end
 $$;

@@ -183,7 +183,7 @@ select
         when c.archive_days is null then null
         when r.name in ('positions', 'walks') then p.retention + make_interval(days => c.archive_days)
         when r.kept_for is null then p.retention
-        else core.retention_of(r.kept_for::text)
+        else ops.retention_of(r.kept_for::text)
     end as kept_for,
     r.counted,
     r.needs_choice and c.archive_days is null as waits_for_choice,
