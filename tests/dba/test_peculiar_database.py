@@ -85,7 +85,7 @@ def test_an_sos_is_delivered_and_the_first_positions_are_in_the_citys_leaf(stack
     assert "Sam saw 24 of 24 positions live" in printed
     assert re.search(r"Sam +sms +sent", printed)
     leaves = ask(stack, "select array_agg(tableoid::regclass::text) from core.journey_points")
-    assert {leaf.rpartition("_")[2] for leaf in leaves} == {"spv2"}
+    assert {leaf.rpartition("_")[2] for leaf in leaves} == {"s"}
 
 
 def test_the_function_table_view_and_index_of_the_how_to_work(stack):

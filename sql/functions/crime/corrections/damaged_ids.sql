@@ -22,4 +22,4 @@ where exists (select from damaged) and (c.action in ('loaded', 'replaced', 'unch
 $$;
 
 comment on function core.damaged_ids(core.crime_loads) is
-'Returns the publisher''s ids that the imported file has only in damaged rows. Their stored crimes are not missing.';
+'Returns the publisher''s ids that the imported file has only in damaged rows.';

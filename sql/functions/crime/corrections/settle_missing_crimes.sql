@@ -20,10 +20,6 @@ begin
         select r.source, unnest(r.held) as source_id from jsonb_to_recordset(p_replaced) as r (source text, held text[])
     ) as h
     where c.action in ('removed', 'nearby') and c.source = h.source and c.source_id = h.source_id;
-    if p_load.columns ? 'id' and exists (select from core.crime_candidates as c where c.action = 'rejected') then
-        delete from core.crime_candidates as c using core.damaged_ids(p_load) as d
-        where c.action in ('removed', 'nearby') and c.source = d.source and core.publishers_id(c.source_id) = d.id;
-    end if;
     if not exists (select from core.crime_candidates as c where c.action in ('removed', 'nearby')) then
         return null;
     end if;
@@ -50,10 +46,17 @@ begin
     elsif p_intent is null then
         perform core.keep_missing_crimes(p_load)
         where exists (select from core.crime_candidates as c where c.action = 'removed');
-        update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(p_load.time_zone)
-        where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
-            and exists (select from core.crime_candidates as c where c.action = 'kept');
     end if;
+
+    -- A crime whose row is damaged is in the file. So it is not reported as missing, and no flag removes it.
+    if p_load.columns ? 'id' and exists (select from core.crime_candidates as c where c.action = 'rejected') then
+        delete from core.crime_candidates as c using core.damaged_ids(p_load) as d
+        where (c.action = 'kept' or c.action = 'removed' and p_intent is not null)
+            and c.source = d.source and core.publishers_id(c.source_id) = d.id;
+    end if;
+    update core.crime_files as f set notes = f.notes || core.kept_crimes_in_words(p_load.time_zone)
+    where p_intent is null and f.city_id = p_load.city_id and f.file_digest = p_load.file_digest
+        and exists (select from core.crime_candidates as c where c.action = 'kept');
     delete from core.crime_candidates as c where c.action in ('kept', 'nearby');
     return null;
 end

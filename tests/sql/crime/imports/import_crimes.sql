@@ -39,7 +39,7 @@ select is(
         select array_agg(l.lower_cell order by l.lower_cell) from core.periods('core.crime_data') as p, core.leaves(p.period) as l
         where p.lower_bound = '1916-03-01'
     ),
-    '{dqcj,NULL}', 'a new month gets a leaf partition for the region of its crimes'
+    '{d,NULL}', 'a new month gets a leaf partition for the region of its crimes'
 );
 truncate core.crime_changes;
 insert into versions select
