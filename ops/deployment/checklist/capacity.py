@@ -19,9 +19,11 @@ from ops.database.backups import beside, pgbackrest, recovery, unrepaired
 from ops.database.backups import health as backup_health
 from ops.deployment.checklist.context import (
     FOR_GOING_LIVE,
+    OLD_SCHEMA,
     TIMEOUT_S,
     Verdicts,
     connect,
+    lacks_function,
     own_profile,
 )
 from ops.deployment.install.findings import Level
@@ -135,8 +137,8 @@ def _advice_on(copy: beside.Copy) -> str:
 def leaves(_: Settings) -> Verdicts:
     """Count the leaves, compare them with the lock table, and pass on suggested regions."""
     with connect() as connection:
-        if connection.execute("select to_regproc('ops.leaf_findings')").fetchone() == (None,):
-            yield "warning", "not checked, because the schema is old: run `saferoute migrate`"
+        if lacks_function(connection, "ops.leaf_findings"):
+            yield "warning", OLD_SCHEMA
         else:
             yield from connection.execute("select level, says from ops.leaf_findings()").fetchall()
 

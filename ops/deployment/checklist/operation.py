@@ -12,7 +12,14 @@ from common.settings import Settings
 from ops.database.backups import unrepaired
 from ops.database.schema import drift, installed, sources
 from ops.deployment import cluster_state
-from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, own_profile
+from ops.deployment.checklist.context import (
+    FOR_GOING_LIVE,
+    OLD_SCHEMA,
+    Verdicts,
+    connect,
+    lacks_function,
+    own_profile,
+)
 from ops.deployment.ha import replicas as members
 from ops.deployment.install.findings import Finding, Level
 from ops.deployment.local import redis_nodes, service
@@ -99,8 +106,8 @@ def schema(_: Settings) -> Verdicts:
 def own_changes(_: Settings) -> Verdicts:
     """Name a DBA's own objects, rights and settings that are unsafe or cannot be honoured."""
     with connect() as connection:
-        if connection.execute("select to_regproc('ops.own_changes')").fetchone() == (None,):
-            yield "warning", "not checked, because the schema is old: run `saferoute migrate`"
+        if lacks_function(connection, "ops.own_changes"):
+            yield "warning", OLD_SCHEMA
             return
         found = connection.execute("select level, says from ops.own_changes()").fetchall()
         spaces = connection.execute(_TABLESPACES).fetchall() if own_profile() else []
