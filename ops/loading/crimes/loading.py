@@ -51,7 +51,7 @@ _SRID_HINT = (
 
 
 class Intent(StrEnum):
-    """What a file is, as `core.settle_missing_crimes` describes it."""
+    """Says whether a file replaces its period, adds crimes, or is a feed's whole download."""
 
     REPLACE = "replace"
     ADD = "add"
@@ -83,7 +83,7 @@ class Request:
     """Whether options pass from one file of the source to the next. A feed has its own."""
     intent: Intent | None = None
     replaced: tuple[dict[str, Any], ...] = ()
-    """What the command's other files have, as `core.settle_missing_crimes` takes it."""
+    """The periods and crimes of the command's other files, which this file must not remove."""
 
 
 def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
