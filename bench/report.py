@@ -98,7 +98,13 @@ def recorded(folder: Path) -> list[dict[str, Any]]:
 
 def save(folder: Path, entries: Sequence[Mapping[str, Any]]) -> None:
     """Replace `folder`/result.json."""
-    (folder / "result.json").write_text(json.dumps(entries, indent=2, ensure_ascii=False) + "\n")
+    write_rows(folder / "result.json", entries)
+
+
+def write_rows(file: Path, rows: Sequence[Mapping[str, Any]]) -> None:
+    """Write a JSON array with each row on its own line, so that a diff shows whole results."""
+    lines = (f"  {json.dumps(row, ensure_ascii=False)}" for row in rows)
+    file.write_text("[\n" + ",\n".join(lines) + "\n]\n")
 
 
 def show(title: str, results: Sequence[Result]) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 
 from bench.harness.processes import saferoute
 from bench.harness.profile import local_profile
-from bench.report import Result, write_result
+from bench.report import Result, write_result, write_rows
 
 HERE = Path(__file__).parent
 SECONDS = 60
@@ -59,7 +59,7 @@ def main() -> None:
             for mix, words in MIXES.items()
             for row in plan(profile, "validate", "--seconds", str(SECONDS), *words)["rows"]
         ]
-    (HERE / "costs.json").write_text(json.dumps(costs, indent=2, ensure_ascii=False) + "\n")
+    write_rows(HERE / "costs.json", costs)
     write_result(HERE, "Errors of forecasts", results + largest_errors(results))
 
 
