@@ -12,7 +12,7 @@ _PAGE = """\
 
 `saferoute reference` generates this page from `core.alert_transitions`, `core.owed_kinds` and
 `core.watch_transitions`. An event that is not listed for a state changes nothing.
-[Architecture](../architecture.md#the-life-cycle-of-an-alarm) explains how the tables are applied.
+[Architecture](../architecture.md#the-life-cycle-of-an-alert) explains how the tables are applied.
 
 ## Alerts
 
