@@ -1,1 +1,1 @@
-"""Work costs what it touches, and not what is stored. CONTRIBUTING.md describes this test."""
+"""Work costs what it touches, and not what is stored. tests/README.md describes this test."""

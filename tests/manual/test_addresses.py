@@ -112,7 +112,7 @@ def test_an_address_like_no_page_leads_to_the_front_page(plain: httpx.Client) ->
 
 def test_a_linked_source_file_is_shown_or_named(site: httpx.Client, plain: httpx.Client) -> None:
     assert "pytest_sessionfinish" in html(site, "repository/tests/tiers.py.html")
-    assert "tests/tiers.py</code> in the repository" in html(plain, "repository/CONTRIBUTING")
+    assert "tests/tiers.py</code> in the repository" in html(plain, "repository/tests/index")
 
 
 def test_an_unchanged_page_is_not_sent_again(client: httpx.Client) -> None:

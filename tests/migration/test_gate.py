@@ -175,7 +175,7 @@ def test_a_renaming_commits_together_with_the_files(checkout: Checkout) -> None:
 
 def test_no_migration_since_release_1_2_holds_calls_throughout() -> None:
     slow = [each.name for each in known() if each.number > 85 and holds_calls_throughout(each)]
-    assert not slow, "see Change the schema in CONTRIBUTING.md"
+    assert not slow, "see Phases in migrations/README.md"
 
 
 def work_of_an_evening(db: psycopg.Connection) -> None:

@@ -13,10 +13,10 @@ from ops.command import app
 from tests.support.tutorials import blocks
 
 DOCS = REPOSITORY / "docs"
+FOLDERS_WITH_README = ("bench", "deploy", "migrations", "requirements", "sql", "tests")
 PAGES = [
     *sorted(REPOSITORY.glob("*.md")),
-    REPOSITORY / "deploy/README.md",
-    REPOSITORY / "sql/README.md",
+    *(REPOSITORY / name / "README.md" for name in FOLDERS_WITH_README),
     *sorted(REPOSITORY.glob("bench/*/README.md")),
     *sorted(DOCS.rglob("*.md")),
 ]
