@@ -1,9 +1,8 @@
-"""Run the README's examples against the shared local installation, with the demo city."""
+"""Run the examples of the README and of docs/decisions.md on the shared local installation."""
 
-import json
+import os
 import re
 import shlex
-import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -46,15 +45,13 @@ def readme(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[s
     output_of(stack, "saferoute cities remove Wexbourne --yes")
 
 
-def test_curl_gets_a_walk(readme: str, tmp_path: Path) -> None:
-    [command] = re.findall(r"^curl [^`]+", readme, re.M)
-    assert json.loads(run(command, tmp_path))["features"]
-
-
-def test_the_app_prints_what_its_comment_says(readme: str) -> None:
+def test_the_app_prints_what_its_comments_say(stack: Stack, readme: str, tmp_path: Path) -> None:
+    [get_token] = re.findall(r"^export TOKEN=.+", readme, re.M)
     [program] = re.findall(r"```python\n([^`]+)", readme)
-    printed = subprocess.check_output([sys.executable, "-c", program], text=True)
-    assert printed == program.rpartition("# ")[2]
+    (tmp_path / "walk.py").write_text(program)
+    path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    printed = run(f"{get_token}\npython walk.py", tmp_path, PATH=path, **stack.environment)
+    assert printed.splitlines() == re.findall(r"^print\(.+  # (.+)", program, re.M)
 
 
 def test_the_dba_and_the_analyst_see_the_sample_output(stack: Stack, readme: str) -> None:
@@ -64,8 +61,10 @@ def test_the_dba_and_the_analyst_see_the_sample_output(stack: Stack, readme: str
         assert_shows(" ".join(output_of(stack, command).split()), [" ".join(sample.split())])
 
 
-def test_the_commands_in_the_scaling_table_work(stack: Stack, readme: str) -> None:
-    commands = re.findall(r"\| `(saferoute .+)` \|$", readme, re.M)
+@pytest.mark.usefixtures("readme")
+def test_the_commands_in_the_scaling_table_work(stack: Stack) -> None:
+    decisions = (REPOSITORY / "docs/decisions.md").read_text()
+    commands = re.findall(r"\| `(saferoute .+)` \|$", decisions, re.M)
     assert len(commands) == 9
     # test_up.py plays the demo walk, which takes a while.
     for command in sorted(set(commands) - {"saferoute demo walk"}):
