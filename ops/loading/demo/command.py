@@ -7,7 +7,8 @@ from typer import Context, Option
 
 from common.settings import settings
 from common.system.paths import STATE
-from ops.loading.crimes import command as crime
+from ops.database.partitions.regions import fill_after_import
+from ops.loading.crimes import loading as crime
 from ops.loading.crimes.loading import Request
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes
@@ -44,18 +45,17 @@ def command(
 def demo(directory: Path, seed: int = 1, write_only: bool = False) -> None:
     """Write the city's files and, unless `write_only`, load them. A trial also gets a past."""
     streets, street_crimes, incidents = write(directory, seed)
-    print(f"wrote {', '.join(str(path) for path in (streets, street_crimes, incidents))}")
     if write_only:
+        print(f"wrote {', '.join(str(path) for path in (streets, street_crimes, incidents))}")
         return
-    osm.import_osm(streets, demo_city.NAME)
-    crime.import_crime([street_crimes], demo_city.NAME)
-    crime.import_crime(
-        [incidents],
-        demo_city.NAME,
-        mapping=INCIDENT_LOG.mapping,
-        source=INCIDENT_LOG.source,
-        time_zone=INCIDENT_LOG.time_zone,
-    )
+    # The importers' summaries are left out, because they advise on files that we have made up.
+    conninfo = settings().owner_conninfo
+    osm.load(conninfo, streets, demo_city.NAME)
+    fill_after_import()
+    for file, request in ((street_crimes, Request(demo_city.NAME)), (incidents, INCIDENT_LOG)):
+        crime.load(conninfo, file, request)
+        fill_after_import()
+    print(f"Loaded the streets and crimes of the made-up city {demo_city.NAME} from {directory}.")
     if is_trial(settings()):
         past.add()
 

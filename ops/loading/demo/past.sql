@@ -47,16 +47,19 @@ inner join routes as r on r.n = w.n % 6;
 create temporary table demo_month on commit drop as
 select date_trunc('month', now() - interval '1 day') - interval '1 month' as first_day;
 
--- Everybody goes out on Fridays and Saturdays, and a quarter of them on the other days.
+-- Everybody goes out on Fridays and Saturdays, and a quarter of them on the other days. The weeks take turns at
+-- afternoon, evening and night, so that each month has all three.
 create temporary table demo_walks on commit drop as
 select
     gen_random_uuid() as journey_id,
     w.user_id,
     w.route,
     d as day,
-    d + interval '21 hours' + w.n * interval '1 minute' as started_at,
+    (d::date + t.set_out + w.n * interval '10 seconds') at time zone c.time_zone as started_at,
     d >= current_date - 28 and d in (select p.lower_bound from core.periods('core.journey_points') as p) as is_kept
-from demo_month as m, generate_series(m.first_day, now() - interval '1 day', interval '1 day') as d, demo_walkers as w
+from demo_city as c, demo_month as m, demo_walkers as w,
+    generate_series(m.first_day, now() - interval '1 day', interval '1 day') as d,
+    lateral (select (array[time '15:00', '21:00', '23:00'])[1 + (d::date - date '2000-01-03') / 7 % 3] as set_out) as t
 where extract(isodow from d) in (5, 6) or (w.n + extract(doy from d)) % 4 = 0;
 
 create temporary table demo_points on commit drop as

@@ -25,7 +25,10 @@ EXPOSURE = """
 """
 PAST = (
     *("core.journeys", "core.journey_points", "core.alerts", "core.alert_deliveries"),
-    "analytics.walks_by_cell where people > 0",
+    "analytics.walks_by_cell where people > 0 and week_part = 'weekend, evening'",
+    "analytics.walks_by_cell where people > 0 and week_part = 'weekday, evening'",
+    "analytics.walks_by_cell where people > 0 and week_part = 'weekend, night'",
+    "analytics.walks_by_cell where people > 0 and week_part = 'weekday, night'",
     "analytics.load_by_hour where people > 0",
     "analytics.alert_response_times where told_within_s < answered_within_s",
 )
@@ -37,10 +40,11 @@ FAULTS = (
 )
 
 
-def run(db: psycopg.Connection, outbox: Path, *words: object, **more: str) -> None:
+def run(db: psycopg.Connection, outbox: Path, *words: object, **more: str) -> str:
     more |= owners_environment(db) | {"SAFEROUTE_OUTBOX_DIRECTORY": str(outbox)}
     done = saferoute_here(*words, **more)
     assert done.returncode == 0, done.stderr
+    return done.stdout
 
 
 def counts(db: psycopg.Connection, relations: Iterable[str]) -> list[int]:
@@ -48,7 +52,9 @@ def counts(db: psycopg.Connection, relations: Iterable[str]) -> list[int]:
 
 
 def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path: Path) -> None:
-    run(db, tmp_path, "demo", "--directory", tmp_path, SAFEROUTE_PUBLIC_URL="https://walks.example")
+    public = {"SAFEROUTE_PUBLIC_URL": "https://walks.example"}
+    [line] = run(db, tmp_path, "demo", "--directory", tmp_path, **public).splitlines()
+    assert "Wexbourne" in line
     assert not any(counts(db, PAST)), "a public server gets no made-up people"
     routes = db.execute("select api.safe_routes(-2.000, 51.205, -1.965, 51.235)").fetchone()[0]
     assert not routes["is_data_old"]
