@@ -57,6 +57,7 @@ _BY_CLASS = {
 _INTERNAL_CLASSES = ("53", "58", "F0", "XX")
 """SQLSTATE classes whose messages are hidden, because they reveal file paths and setting names."""
 _MASKS = {500: INTERNAL_ERROR, 503: "The server is too busy. Retry later."}
+_ANONYMOUS_HINT = "Send an access token in the header `Authorization: Bearer TOKEN`."
 _INNER_FUNCTION = re.compile(
     r"^(PL/pgSQL|SQL) function (?!(core\.)?call(_once|_undone)?\()", re.MULTILINE
 )
@@ -127,7 +128,8 @@ def refusal(
         # Hide the row that PostgreSQL quotes: it may have columns that the caller may not read.
         details = None
     message, details = _shortened(error.message), details and _shortened(details)
-    return RequestError(status, code, message, details, error.hint or None, headers=headers)
+    hint = error.hint or (_ANONYMOUS_HINT if (code, status) == ("42501", 401) else None)
+    return RequestError(status, code, message, details, hint, headers=headers)
 
 
 def _is_schema_broken(error: asyncpg.PostgresError) -> bool:

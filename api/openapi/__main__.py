@@ -1,4 +1,4 @@
-"""`python -m api.openapi`: write the OpenAPI document to a file, without running the API."""
+"""`python -m api.openapi`: write openapi.json and endpoints.md, without running the API."""
 
 import argparse
 import asyncio
@@ -11,12 +11,14 @@ import orjson
 from api.catalogue.cache import SCHEMA
 from api.database import logins
 from api.database.monitor import CONNECT_TIMEOUT
+from api.openapi import reference
 from api.openapi.document import document
 from api.schemas.functions import QUERY, described
 from common.settings import settings
 from common.system.paths import REPOSITORY
 
 FILE = REPOSITORY / "docs" / "reference" / "openapi.json"
+ENDPOINTS = FILE.with_name("endpoints.md")
 
 
 def text(answer: str, role: str) -> str:
@@ -25,28 +27,31 @@ def text(answer: str, role: str) -> str:
     return orjson.dumps(found, option=orjson.OPT_INDENT_2).decode() + "\n"
 
 
-async def _query_catalogue(role: str) -> str:
+async def _write(file: Path, role: str) -> None:
     known = settings()
     connection = await asyncpg.connect(
         **logins.direct(known, known.hosts[0]), timeout=CONNECT_TIMEOUT
     )
     try:
-        answer: str = await connection.fetchval(QUERY, SCHEMA, role)
-        return answer
+        texts = {file: text(await connection.fetchval(QUERY, SCHEMA, role), role)}
+        if file == FILE:
+            texts[ENDPOINTS] = await reference.page(connection)
     finally:
         await connection.close()
+    for path, content in texts.items():
+        path.write_text(content)
+        print(path)
 
 
 def main() -> None:
-    """Query the configured database and write the file."""
+    """Query the configured database and write the files. With another `file`, write only that."""
     parser = argparse.ArgumentParser(prog="python -m api.openapi", description=__doc__)
     parser.add_argument("file", type=Path, nargs="?", default=FILE, help=f"default: {FILE}")
     parser.add_argument(
         "--role", default="authenticated", help="the role to describe: authenticated or web_anon"
     )
     chosen = parser.parse_args()
-    chosen.file.write_text(text(asyncio.run(_query_catalogue(chosen.role)), chosen.role))
-    print(chosen.file)
+    asyncio.run(_write(chosen.file, chosen.role))
 
 
 if __name__ == "__main__":

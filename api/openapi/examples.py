@@ -11,17 +11,24 @@ import orjson
 from common.system.paths import FILES
 
 _PAGE = tomllib.loads((FILES / "web" / "api-page" / "examples.toml").read_text())
+CALLS_OF_AN_APP: list[str] = _PAGE["app"]
+
+
+def listed_paths(paths: dict[str, Any]) -> dict[str, Any]:
+    """Return a document's paths in the page's order, without the GET variants of functions."""
+    first = {path: paths[path] for path in (*CALLS_OF_AN_APP, *_PAGE["next"]) if path in paths}
+    return {
+        path: {"post": operations["post"]} if path.startswith("/rpc/") else operations
+        for path, operations in (first | paths).items()
+    }
 
 
 @lru_cache(maxsize=4)
 def for_page(document: bytes, anonymous_document: bytes) -> bytes:
     """Return the page's document, with placeholders for `filled`."""
     found, public_paths = orjson.loads(document), orjson.loads(anonymous_document)["paths"]
-    paths = {path: found["paths"][path] for path in _PAGE["first"] if path in found["paths"]}
-    paths |= found["paths"]
+    paths = listed_paths(found["paths"])
     for path, operations in paths.items():
-        if path.startswith("/rpc/") and "post" in operations:
-            operations.pop("get", None)
         for operation in operations.values():
             texts = (operation.get("summary", ""), operation.get("description", ""))
             operation.update(summary=path.removeprefix("/rpc/"), description=" ".join(texts))

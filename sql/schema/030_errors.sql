@@ -17,10 +17,10 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR002', 404, 'You have no such journey.', 'Check the journey id. my_journeys lists yours.'),
 ('SR003', 409, 'This journey id belongs to another journey.', 'Make a new UUID for each journey.'),
 ('SR010', 400, 'A longitude or latitude is out of range.', 'Longitude is -180 to 180, latitude -90 to 90, both finite degrees.'),
-('SR011', 422, 'No walkable way within 300 m of the position.', 'Are longitude and latitude swapped?'),
+('SR011', 422, 'No walkable way within 300 m of the position.', 'Move it nearer to a street. /rpc/cities lists the places that have a map.'),
 ('SR012', 422, 'No walk leads from one position to the other.', 'Choose another start or destination nearby.'),
 ('SR013', 422, 'The walk is too far: more than 30 km in a straight line.', 'Are longitude and latitude swapped?'),
-('SR014', 422, 'The position is not in an imported city.', 'Are longitude and latitude swapped?'),
+('SR014', 422, 'The position is not in an imported city.', '/rpc/cities lists the places that have a map. If yours is listed, longitude and latitude may be swapped.'),
 ('SR015', 422, 'The time is too far from what the data covers.', 'Send a time between the years 2000 and 2100.'),
 ('SR016', 400, 'The route cannot be read.', 'Send a GeoJSON LineString or an encoded polyline.'),
 ('SR017', 413, 'Too many points in one call.', 'Send at most 5,000 points in a call.'),
@@ -74,7 +74,7 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR100', 404, 'There is no such report.', 'Reports expire after 7 days. my_reports lists yours.'),
 ('SR101', 400, 'A time has no time zone.', 'Write it as 2026-12-31T23:30:00+01:00, or with Z at the end for UTC.'),
 ('SR102', 400, 'The arguments of a POST belong in its body, not in the URL.', 'Send them as one JSON object.'),
-('SR103', 400, 'A call for help, or with a cancel code or duress code, cannot be a dry run.', 'Leave out the header Prefer: tx=rollback.'),
+('SR103', 400, 'An SOS, or a call with a cancel code or duress code, cannot be a dry run.', 'Leave out the header Prefer: tx=rollback.'),
 ('SR104', 400, 'The filters or columns in the URL could take too long.', 'Simplify them, or filter the response in your app.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

@@ -1,11 +1,13 @@
 """The OpenAPI document at `/` is valid, depends on the role, and supports ETags."""
 
+import asyncpg
 import httpx
 import psycopg
 import pytest
 from openapi_spec_validator import validate
 
-from api.openapi.__main__ import FILE, text
+from api.openapi import reference
+from api.openapi.__main__ import ENDPOINTS, FILE, text
 from api.schemas.functions import QUERY
 from tests.support.answers import WALKER, assert_error
 from tests.support.serving import bearer
@@ -66,3 +68,17 @@ def test_the_committed_openapi_file_is_up_to_date(db: psycopg.Connection) -> Non
     row = db.execute(QUERY.replace("$1", "'api'").replace("$2", "'authenticated'")).fetchone()
     assert row is not None
     assert FILE.read_text() == text(row[0], "authenticated"), "run `python -m api.openapi`"
+
+
+async def test_the_list_of_endpoints_is_up_to_date(db: psycopg.Connection) -> None:
+    info = db.info
+    connection = await asyncpg.connect(
+        host=info.host, port=info.port, user=info.user, password=info.password, database=info.dbname
+    )
+    try:
+        page = await reference.page(connection)
+    finally:
+        await connection.close()
+    assert ENDPOINTS.read_text() == page, "run `python -m api.openapi`"
+    functions = db.execute("select proname from pg_proc where pronamespace = 'api'::regnamespace")
+    assert [name for (name,) in functions if f"|`{name}(" not in page] == []

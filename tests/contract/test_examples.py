@@ -7,6 +7,7 @@ from uuid import uuid4
 import httpx
 from jsonschema import Draft202012Validator
 
+from api.openapi.__main__ import ENDPOINTS
 from tests.support.serving import Api, bearer, consistent_client
 
 WITHOUT_TOKEN = """
@@ -76,6 +77,29 @@ def test_the_examples_in_paths_work(city_api: Api) -> None:
             if one.get("in") == "query" and "examples" in one["schema"]
         }
         assert httpx.get(city_api.url + path.format_map(values), params=query).status_code == 200
+
+
+def test_the_manual_has_the_subjects_and_the_order_of_the_page(city_api: Api) -> None:
+    found, manual = document(city_api), ENDPOINTS.read_text()
+    subjects = [tag["name"] for tag in found["tags"]]
+    sections = dict(re.findall(r"^## (.*)\n((?:(?!## ).*\n)*)", manual, re.M))
+    assert [heading for heading in sections if heading in subjects] == subjects
+    for subject in subjects:
+        shown = [
+            operation["summary"]
+            for operations in found["paths"].values()
+            for operation in operations.values()
+            if operation["tags"] == [subject]
+        ]
+        listed = re.findall(r"^\|`(?:[A-Z]+ )?([^(`]+).*`\|\w", sections[subject], re.M)
+        assert [name for name in listed if name in shown] == shown
+    assert sections["The ten calls of an app"].count("\n|`") == 10
+
+
+def test_a_place_without_a_map_leads_to_the_list_of_cities(city_api: Api) -> None:
+    at_sea = {"from_lon": -30, "from_lat": 40, "to_lon": -30.01, "to_lat": 40.01}
+    error = httpx.post(city_api.rpc("safe_routes"), json=at_sea).json()
+    assert (error["code"], "cities" in error["hint"]) == ("SR014", True)
 
 
 def test_the_introduction_has_no_broken_link(city_api: Api) -> None:

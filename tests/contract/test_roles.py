@@ -32,6 +32,11 @@ def test_role_and_claims_do_not_leak_into_the_next_request(client: httpx.Client)
         assert client.get("/rpc/where_read").json()["claims"] == {"role": "web_anon"}
 
 
+def test_a_forgotten_token_is_named_in_the_hint(client: httpx.Client) -> None:
+    assert "token" in assert_error(client.get("/rpc/my_contacts"), 401, "42501")["hint"]
+    assert client.get("/rpc/nobody", headers=bearer()).json()["hint"] is None
+
+
 def test_a_function_needs_the_right_role(client: httpx.Client) -> None:
     response = client.get("/rpc/members_only")
     assert_error(response, 401, "42501")

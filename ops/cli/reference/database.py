@@ -22,10 +22,10 @@ _LIMITS = """\
 
 `saferoute reference` generates this page from the table `core.rate_limits`.
 
-Each [function](endpoints.md) belongs to a class. A call is counted against the first of these for
+Each call belongs to a [class](endpoints.md#classes). It is counted against the first of these for
 which its class has a limit: the API key, the person (`user`), or the IP address (the /64 network
 for IPv6). A call that names a phone number or e-mail address is also counted against that
-(`address`). Calls for help are never limited.
+(`address`). An SOS and the other calls of the class `sos` are never limited.
 
 """
 _MORE_LIMITS = """
@@ -121,49 +121,6 @@ _ROLE_NAMES = [
     *("saferoute_live", "saferoute_tasks"),
     "saferoute_owner",
 ]
-_ENDPOINTS = """\
-# Endpoints
-
-`saferoute reference` generates this page from the functions of schema `api`.
-
-[Call a function](http.md) as `POST /rpc/NAME` with a JSON object, or with `GET` if it only reads.
-Arguments in brackets are optional. On a running platform, `/docs` shows all types and responses.
-The functions are grouped by their [rate-limit class](limits.md).
-
-"""
-_FUNCTIONS = """
-with functions as (
-    select
-        p.oid,
-        p.proname::text as name,
-        coalesce(e.class, case p.provolatile when 'v' then 'writes' else 'reads' end) as class,
-        coalesce(e.is_repeatable, false) as is_repeatable,
-        coalesce(e.needs_key, false) as needs_key,
-        (
-            select string_agg(
-                case when a.n > p.pronargs - p.pronargdefaults then '[' || a.name || ']'
-                else a.name end, ', ' order by a.n
-            )
-            from unnest(p.proargnames) with ordinality as a (name, n)
-            -- Callers do not send `left_out`. It marks a function that rejects no argument.
-            where a.n <= p.pronargs and a.name <> 'left_out'
-        ) as arguments
-    from pg_proc as p
-    left join core.endpoints as e on p.proname = e.endpoint
-    where p.pronamespace = 'api'::regnamespace
-)
-
-select
-    name, class, is_repeatable and not needs_key, coalesce(arguments, ''),
-    obj_description(oid, 'pg_proc'),
-    has_function_privilege('web_anon', oid, 'execute'),
-    has_function_privilege('integrator', oid, 'execute'),
-    not has_function_privilege('authenticated', oid, 'execute'), needs_key
-from functions
-order by name
-"""
-_PATHS = "select endpoint, class from core.endpoints where endpoint like '/%' order by 1"
-_CLASSES = "select class, description from core.endpoint_classes order by class"
 _TABLES = """\
 # Tables, views and roles
 
@@ -228,34 +185,6 @@ def _roles(connection: psycopg.Connection) -> str:
     return f"\n## Roles\n\n{table(_ROLE_HEADINGS, rows)}{_MORE_ROLES}"
 
 
-def endpoints(connection: psycopg.Connection) -> str:
-    """Return endpoints.md, which lists the API's functions and rate-limited paths by class."""
-    functions = connection.execute(_FUNCTIONS).fetchall()
-    paths = connection.execute(_PATHS).fetchall()
-    columns = {
-        "without a token": 5,
-        "with an API key": 6,
-        "for operators": 7,
-        "safe to repeat": 2,
-        "safe to repeat only [with a key](http.md#sending-a-write-again)": 8,
-    }
-    groups = (
-        (title, ", ".join(f"`{function[0]}`" for function in functions if function[column]))
-        for title, column in columns.items()
-    )
-    text = _ENDPOINTS + table(("use", "functions"), groups)
-    for group, meaning in connection.execute(_CLASSES).fetchall():
-        rows = [
-            (f"`{name}({arguments})`", first_sentence(comment))
-            for name, of, _, arguments, comment, *_ in functions
-            if of == group
-        ]
-        rows += [(f"`{path}`", "") for path, of in paths if of == group]
-        if rows:
-            text += f"\n## {group}\n\n{meaning}\n\n{table(('endpoint', 'purpose'), rows)}"
-    return text
-
-
 def tables(connection: psycopg.Connection) -> str:
     """Return tables.md, which lists the domains, schemas, operators' views and roles."""
     comments: dict[str, str] = dict(connection.execute(_SCHEMA_COMMENTS).fetchall())
@@ -273,7 +202,6 @@ def tables(connection: psycopg.Connection) -> str:
 PAGES: dict[str, Callable[[psycopg.Connection], str]] = {
     "errors": errors,
     "limits": limits,
-    "endpoints": endpoints,
     "tables": tables,
     "life-cycles": life_cycles.page,
     "retention": retention.page,

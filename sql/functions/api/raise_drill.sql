@@ -15,6 +15,6 @@ select core.raise_drill(core.require_user(), alert_id, journey_id, lon, lat, mes
 $$;
 
 comment on function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[], text) is
-'Rehearse a call for help. It works like raise_sos, and every message says that it is a drill. You can do this three times a day (SR046).';
+'Raise an SOS for practice. It works like raise_sos, and every message says that it is a drill. You can do this three times a day (SR046).';
 alter function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[], text) owner to saferoute_api;
 grant execute on function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[], text) to authenticated;

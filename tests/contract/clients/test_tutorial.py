@@ -1,8 +1,9 @@
-"""Run both apps of docs/tutorials/build-an-app.md, with packages that were built for them."""
+"""Run the manual's apps. Those of build-an-app.md get packages that were built for them."""
 
 import shutil
 import sys
 from pathlib import Path
+from typing import Any
 
 import httpx
 import pytest
@@ -55,3 +56,30 @@ def test_the_app_has_thirty_lines_and_prints_what_the_page_shows(
     assert [printed] == blocks(TUTORIAL, "text")
     told = cast.post("alerts_since", {}, cast.him).json()["alerts"]
     assert told[0]["message"] == "Somebody is following me"
+
+
+def test_the_app_of_the_reference_watches_a_walk_and_raises_an_sos(
+    town: Town, capsys: pytest.CaptureFixture[str]
+) -> None:
+    [program] = blocks("http", "python", "reference")
+    ours = {
+        "http://127.0.0.1:18000": town.api.url,
+        **dict(zip(("-1.991", "51.213", "-1.972", "51.226"), TRIP.values(), strict=True)),
+    }
+    for old, new in ours.items():
+        program = program.replace(old, str(new))
+
+    def answer(prompt: str) -> str:
+        """Do what the reader does at the prompt."""
+        sent = "select parameters from core.outbound_messages where address = %s"
+        if "accepted" in prompt:
+            token = town.one(sent, app["SAM"])["link"].partition("#")[2]
+            httpx.post(town.api.rpc("accept_contact"), json={"token": token}).raise_for_status()
+        return town.one(sent, app["ROBIN"])["code"] if "Code" in prompt else ""
+
+    app: dict[str, Any] = {"input": answer}
+    exec(program, app)
+    with app["api"]:
+        assert capsys.readouterr().out == "Contacts alerted: 1\n"
+        assert [alert["state"] for alert in app["call"]("my_alerts")] == ["cancelled"]
+        assert app["call"]("my_watch", journey_id=app["journey_id"])["state"] == "ended"

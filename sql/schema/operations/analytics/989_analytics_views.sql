@@ -21,7 +21,10 @@ comment on column analytics.walks_by_cell.id is 'A unique key made of month, cel
 comment on column analytics.walks_by_cell.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.walks_by_cell.city is 'The city with the most streets in the cell.';
 comment on column analytics.walks_by_cell.cell is 'Geohash of six characters: 610 m from north to south, up to 1.2 km from west to east.';
-comment on column analytics.walks_by_cell.week_part is 'The part of the week in the city''s time zone: day (06:00 to 18:00), evening (18:00 to 23:00) or night, on a weekday (Monday to Friday) or at the weekend.';
+comment on column analytics.walks_by_cell.week_part is
+'One of `weekday, day`, `weekday, evening`, `weekday, night`, `weekend, day`, `weekend, evening` and `weekend, night`. '
+'The day begins at 06:00, the evening at 18:00 and the night at 23:00, in the city''s time zone. '
+'Weekdays are Monday to Friday.';
 comment on column analytics.walks_by_cell.people is 'A lower bound on the number of distinct people. A person who walked in several cells is counted in each, so sums over cells count people more than once.';
 comment on column analytics.walks_by_cell.why_empty is 'The reason why the column people is null; null if that column has a value.';
 comment on column analytics.walks_by_cell.geom is 'The cell as a rectangle, EPSG:4326.';
