@@ -18,7 +18,7 @@ TUTORIAL = "add-an-endpoint"
 DATABASE = "tutorial"
 FOLDERS = (
     *("api", "common", "ops", "sql", "migrations", "languages"),
-    *("docs/reference", "tests/sql/people/accounts"),
+    *("docs/reference", "tests/sql/people/accounts", "web/api-page"),
 )
 EDITED_TESTS = ("tests/contract/story.py", "tests/integration/api/test_standby.py")
 SLOW_COMMANDS = {
