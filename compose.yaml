@@ -2,7 +2,12 @@
 # This is the local profile, with its demo city and its settings for development. It is not for the internet.
 services:
   saferoute:
-    build: .
+    build:
+      context: .
+      # Mirrors are taken from your environment, if it names any.
+      args:
+        - PIP_INDEX_URL
+        - NPM_CONFIG_REGISTRY
     ports:
       - "127.0.0.1:18000:18000"
       # The playground shows every sign-in code, so publish it only on 127.0.0.1.
