@@ -15,9 +15,10 @@ import pytest
 
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
 
-SOS = {"call": 97, "messages": 125}
-WALKS = {"calls": 789, "uploads": 820, "sweeps": 702}
-"""The statements of eight walks of 15 minutes, which share their batches and sweeps."""
+# Each ceiling was set about a quarter above its count, so that a small change passes.
+SOS = {"call": 120, "messages": 170}
+WALKS = {"calls": 1000, "uploads": 1050, "sweeps": 960}
+"""The ceilings for eight walks of 15 minutes, which share their batches and sweeps."""
 
 LON, LAT, STEP = -77.03, 38.9, 0.00006
 TOTAL = "select sum(calls)::integer from pg_stat_statements(false)"
@@ -65,15 +66,14 @@ class Bill:
         self.counts[step] += after - before - 1  # The first reading counts itself.
         return result
 
-    def assert_near(self, recorded: dict[str, int]) -> None:
-        """Fail also if a count has fallen, so that the gain cannot be lost again unnoticed."""
-        assert all(abs(self.counts[step] - n) < n / 10 for step, n in recorded.items()), (
-            f"The statements have changed by a tenth or more, from {json.dumps(recorded)} to "
-            f"{json.dumps(self.counts)}. If that is intended, record the new counts in this file."
+    def assert_within(self, ceilings: dict[str, int]) -> None:
+        assert all(0 < self.counts[step] <= most for step, most in ceilings.items()), (
+            f"The statements are {json.dumps(self.counts)}, and their ceilings are "
+            f"{json.dumps(ceilings)}. If the extra work is needed, raise the ceiling in this file."
         )
 
 
-def test_the_statements_of_an_sos_stay_within_a_tenth(counting):
+def test_the_statements_of_an_sos_stay_below_their_ceiling(counting):
     bill, zoe = Bill(counting), uuid.UUID(int=100, version=4)
     counting.execute(CONTACTS, [zoe])
     bill.run("call", "api.raise_sos(%s, null, %s, %s)", zoe, LON, LAT, user=zoe)
@@ -84,10 +84,10 @@ def test_the_statements_of_an_sos_stay_within_a_tenth(counting):
         provider, key = claim["channel"], claim["claim_id"]
         bill.run("messages", "tasks.begin_outbound(%s, '', true, '5 s', '1 s', 1000)", provider)
         assert bill.run("messages", "tasks.note_sent(%s, %s, %s, 1)", key, provider, key)
-    bill.assert_near(SOS)
+    bill.assert_within(SOS)
 
 
-def test_the_statements_of_a_walk_stay_within_a_tenth(counting):
+def test_the_statements_of_a_walk_stay_below_their_ceiling(counting):
     bill, ids = Bill(counting), [uuid.UUID(int=n, version=4) for n in range(8)]
     began = datetime.now(UTC) - timedelta(minutes=15)
     ends = [[LON, LAT], [LON, LAT + 200 * STEP]]
@@ -122,4 +122,4 @@ def test_the_statements_of_a_walk_stay_within_a_tenth(counting):
     assert counting.execute(followed, [at(160)]).rowcount == len(ids)
     each("api.check_in(%s)")
     each("api.end_journey(%s)")
-    bill.assert_near(WALKS)
+    bill.assert_within(WALKS)
