@@ -46,7 +46,8 @@ class Result:
 def commit() -> str:
     """Return the checked-out commit, followed by `+` if there are uncommitted changes."""
     described = git("rev-parse", "--short=12", "HEAD")
-    outputs = [f":!bench/*/{name}" for name in ("result.json", "runs.jsonl", "measured/*", "*.png")]
+    written = ("result.json", "costs.json", "runs.jsonl", "measured/*", "*.png")
+    outputs = [f":!bench/*/{name}" for name in written]
     changed = git("status", "--porcelain", "--untracked-files=no", "--", *outputs)
     return described + ("+" if changed else "")
 
