@@ -20,6 +20,7 @@ RUN bash /tmp/packages.sh run \
 FROM system AS build
 WORKDIR /opt/saferoute
 ARG PIP_INDEX_URL
+# pip trusts only its own list of authorities unless it is given the system's.
 ARG PIP_CERT=/etc/ssl/certs/ca-certificates.crt
 COPY requirements/runtime.lock requirements/
 RUN python3 -m venv .venv \
