@@ -7,11 +7,6 @@ import { manual } from "./operator.js";
 import { ago, number } from "./words.js";
 
 const DAY_MS = 86400000;
-/**
- * Warn if the crime data are more than this many days old. Police publish a month or two late, so older data mean that imports have
- * stopped.
- */
-const OLD_DAYS = 90;
 /** A longer list of cities is folded. */
 const FEW_CITIES = 3;
 
@@ -33,14 +28,14 @@ function folded(lines) {
   return make("details", { open: isCityListOpen, ontoggle }, make("summary", {}, `${lines.length} cities`), lines);
 }
 
-function crimeTile(allCities) {
+function crimeTile(allCities, concerns) {
   const cities = allCities.filter((city) => !city.is_demo);
   if (allCities.length && !cities.length) {
     return tile("Crime data", "", figure("Made up"), make("a", { href: manual("how-to/add-a-city") }, "Add a real city"));
   }
   const daysOf = (city) => (now() - Date.parse(city.data_until)) / DAY_MS;
   const ages = cities.filter((city) => city.data_until).map(daysOf);
-  const isCurrent = cities.length > 0 && ages.length === cities.length && Math.max(...ages) <= OLD_DAYS;
+  const isCurrent = cities.length > 0 && !concerns.some(({ concern, state }) => concern === "crime_data" && state !== "green");
   // `data_until` is the first moment that the data do not cover, so subtract a millisecond to get the last day that they do cover.
   const lastDay = (city) =>
     new Date(Date.parse(city.data_until) - 1).toLocaleDateString("en", { dateStyle: "medium", timeZone: city.time_zone });
@@ -65,10 +60,10 @@ export function unansweredAlerts({ alerts }) {
 }
 
 /**
- * Return the three summary tiles: walks, alerts and crime data. The arguments are the `activity` field of the API function
- * `operator_concerns`, and the response of the API function `cities`.
+ * Return the three summary tiles: walks, alerts and crime data. The arguments are the responses of the API functions
+ * `operator_concerns` and `cities`.
  */
-export function activityTiles({ walks, alerts }, cities) {
+export function activityTiles({ activity: { walks, alerts }, concerns }, cities) {
   const unanswered = alerts.unanswered
     ? `${number(alerts.unanswered)} unanswered, the oldest raised ${ago(alerts.unanswered_since)}`
     : "None unanswered";
@@ -81,6 +76,6 @@ export function activityTiles({ walks, alerts }, cities) {
       line(`${number(walks.warned)} being warned, ${number(walks.in_alarm)} in alarm`),
     ),
     tile("Open alerts", alerts.unanswered ? "red" : "", figure(number(alerts.open)), line(unanswered)),
-    crimeTile(cities),
+    crimeTile(cities, concerns),
   ];
 }

@@ -78,7 +78,7 @@ function showRiskTests(cities) {
 
 async function concerns(askedCities) {
   const [found, cities, redis] = await Promise.all([asOperator("operator_concerns"), askedCities, redisNodes()]);
-  const tiles = activityTiles(found.activity, cities);
+  const tiles = activityTiles(found, cities);
   draw("activity", tiles.map((tile) => tile.textContent), tiles);
   say(byId("checked"), `Checked at ${clock(found.checked_at)}`);
   const checks = [...unansweredAlerts(found.activity), ...found.concerns, backupConcern(found.backups), ...(redis ? [redisConcern(redis)] : [])];
@@ -98,11 +98,14 @@ async function concerns(askedCities) {
 async function partitions(askedCities) {
   const of = (relation) => asOperator("operator_partitions", { relation });
   const [positions, crimes, cities] = await Promise.all([of("journey_points"), of("crime_data"), askedCities]);
+  const strips = () => [...byId("partitions").querySelectorAll(".scroll")];
+  const scrolled = strips().map((strip) => strip.scrollLeft);
   draw("partitions", [positions, crimes, cities],
     make("div", { class: "title-row" }, make("h2", {}, "Partitions"), toManual(positions.manual, "Keep them healthy")),
     partitionMap("Positions", positions, cities),
     partitionMap("Crimes", crimes, cities),
     make("p", { class: "soft small" }, "A stronger blue has more rows, by PostgreSQL’s last estimate. ✕ is missing, and ▤ archived."));
+  scrolled.forEach((left, i) => { strips()[i].scrollLeft = left; });
 }
 
 async function queues() {

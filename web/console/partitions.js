@@ -47,6 +47,11 @@ export function partitionMap(title, { unit, regions, periods }, cities) {
   }
   const caption = `${title} by ${unit}`;
   const head = make("thead", {}, make("tr", {}, make("td"), heads(unit, periods)));
-  const grid = make("table", { class: "places" }, make("caption", {}, caption), head, make("tbody", {}, rows));
-  return make("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": caption }, grid);
+  const grid = make("table", { class: "places", "aria-label": caption }, head, make("tbody", {}, rows));
+  return make(
+    "div",
+    {},
+    make("h3", {}, caption),
+    make("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": caption }, grid),
+  );
 }

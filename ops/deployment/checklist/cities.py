@@ -1,23 +1,23 @@
 """Checks of the cities: the age of their crimes and maps, and their emergency numbers."""
 
 import shlex
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 
 from common.settings import Settings
-from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect
+from ops.deployment.checklist.context import (
+    FOR_GOING_LIVE,
+    OLD_SCHEMA,
+    Verdicts,
+    connect,
+    lacks_function,
+)
 from ops.deployment.install.findings import Level
 
-_CRIMES_AGING = timedelta(days=120)
-"""Warn if a city's newest crime data are older than this. The limit is four months, because police
-forces publish up to three months late.
-"""
-_CRIMES_TOO_OLD = timedelta(days=400)
-"""Report a problem if a city's newest crime data are older than this. The limit is over a year,
-because some police forces publish only once a year.
-"""
 _CITIES = """
-select name, (upper(core.city_data_period(city_id)) at time zone time_zone - interval '1 s')::date
-from core.cities order by name
+select c.name, (d.until at time zone c.time_zone - interval '1 s')::date,
+    core.crime_data_age(c.city_id, d.until)
+from core.cities as c, upper(core.city_data_period(c.city_id)) as d (until)
+order by c.name
 """
 
 
@@ -27,10 +27,13 @@ def crime_data(_: Settings) -> Verdicts:
     from ops.loading.demo import city as demo_city
 
     with connect() as connection:
+        if lacks_function(connection, "core.crime_data_age"):
+            yield "warning", OLD_SCHEMA
+            return
         cities = connection.execute(_CITIES).fetchall()
     if not cities:
         yield "problem", "there is no city, so there are no routes: run `saferoute import osm FILE`"
-    for name, until in cities:
+    for name, until, age in cities:
         if name == demo_city.NAME:
             yield (
                 "problem",
@@ -44,12 +47,12 @@ def crime_data(_: Settings) -> Verdicts:
                 f"`saferoute import crime FILE --city {shlex.quote(name)}`",
             )
         else:
-            age = datetime.now(UTC).date() - until
-            text = f"{name} has crimes until {until:%Y-%m-%d}, {max(age.days, 0):,} days ago"
-            if age <= _CRIMES_AGING:
+            days = max((datetime.now(UTC).date() - until).days, 0)
+            text = f"{name} has crimes until {until:%Y-%m-%d}, {days:,} days ago"
+            if age == "recent":
                 yield "ok", text
             else:
-                level: Level = "problem" if age > _CRIMES_TOO_OLD else "warning"
+                level: Level = "problem" if age == "abandoned" else "warning"
                 yield level, f"{text}: import newer ones", FOR_GOING_LIVE
 
 

@@ -123,3 +123,32 @@ async def test_a_lag_that_is_not_measured_is_left_out(town: Town, page: Page) ->
     }"""
     standby = {"name": "replica", "replay_lag_s": None, "unreplayed_bytes": 2000}
     assert "Standby, 2 kB behind" in await page.evaluate(draw, standby)
+
+
+async def test_the_verdict_notices_old_crime_data(town: Town, page: Page) -> None:
+    await open_desk(town, page, "web_operator")
+    await expect(page.locator("#activity .yellow")).to_contain_text("years old")
+    problems = page.get_by_role("list", name="Problems")
+    await expect(problems).to_contain_text("The crime data of Town end on 2017-12-31")
+    await expect(page.locator("#verdict")).to_contain_text("attention")
+
+
+async def test_the_partitions_open_at_the_newest_and_stay_where_they_are_read(
+    town: Town, page: Page
+) -> None:
+    await page.set_viewport_size({"width": 390, "height": 780})
+    await open_desk(town, page, "web_operator")
+    strip = page.get_by_role("region", name="Crimes by month")
+    await strip.scroll_into_view_if_needed()
+    months = strip.get_by_role("columnheader")
+    await expect(months.last).to_be_in_viewport()
+    await expect(months.first).not_to_be_in_viewport()
+    await expect(strip.get_by_role("rowheader").first).to_be_in_viewport(ratio=0.9)
+
+    await strip.evaluate("strip => strip.scrollBy(-1e6, 0)")
+    town.one("update core.cities set display_name = 'Renamed' returning 1")
+    try:
+        await expect(strip).to_contain_text("Renamed")
+        await expect(months.first).to_be_in_viewport()
+    finally:
+        town.one("update core.cities set display_name = null returning 1")

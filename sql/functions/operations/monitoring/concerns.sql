@@ -112,6 +112,15 @@ begin
         select 'feeds', 1, format('The map of %s was imported over a year ago, on %s. Import a newer one.', c.name, c.imported_at::date)
         from core.cities as c
         where c.imported_at < now() - interval '1 year'
+        union all
+        select 'crime_data', 1, case
+            when d.until is null then format('%s has no crime data, so the risk of its walks is unknown.', c.name)
+            else format('The crime data of %s end on %s, and its walks say so. Import newer ones.',
+                c.name, to_char(d.until at time zone c.time_zone - interval '1 s', 'YYYY-MM-DD'))
+        end
+        from core.cities as c
+        cross join lateral upper(core.city_data_period(c.city_id)) as d (until)
+        where core.crime_data_age(c.city_id, d.until) is distinct from 'recent'
     )
 
     select
@@ -129,7 +138,8 @@ begin
         (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports'),
         (8, 'feeds', 'Feeds and maps', 'how-to/add-a-city'),
         (9, 'self_test', 'Self-test of the alarm', 'how-to/watch-the-alarm'),
-        (10, 'vacuum', 'Vacuum', 'how-to/tune-the-servers')
+        (10, 'vacuum', 'Vacuum', 'how-to/tune-the-servers'),
+        (11, 'crime_data', 'Crime data', 'how-to/import-crimes')
     ) as k (place, concern, title, manual)
     left join problems as p on p.concern = k.concern
     group by k.place, k.concern, k.title, k.manual

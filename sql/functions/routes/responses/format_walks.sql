@@ -29,9 +29,7 @@ begin
         'is_dark', v_trip.is_dark,
         'data_from', lower(v_period),
         'data_until', upper(v_period),
-        -- Police publish a month or two late, which is no reason for a warning.
-        'is_data_old', coalesce(upper(v_period) < now() - interval '180 days', false)
-            and not core.has_made_up_crimes(v_trip.city_id),
+        'is_data_old', coalesce(core.crime_data_age(v_trip.city_id, upper(v_period)) <> 'recent', false),
         'walking_speed_mps', v_trip.speed_mps,
         'start_distance_m', round(v_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(v_trip.to_distance_m::numeric, 1),

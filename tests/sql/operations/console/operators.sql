@@ -10,7 +10,7 @@ $$;
 select results_eq(
     -- Skip "replicas", because it depends on whether the test server has a standby.
     $$select c.concern from ops.concerns() as c where c.state = 'green' and c.concern <> 'replicas' order by 1$$,
-    array['feeds', 'incidents', 'partitions', 'self_test', 'services', 'spending', 'undelivered_alerts', 'vacuum', 'workers'], 'all of the console''s health checks (concerns) are green at first'
+    array['crime_data', 'feeds', 'incidents', 'partitions', 'self_test', 'services', 'spending', 'undelivered_alerts', 'vacuum', 'workers'], 'all of the console''s health checks (concerns) are green at first'
 );
 
 select tests.zoe();
