@@ -40,7 +40,7 @@ def test_all_links_from_the_front_page_onwards_lead_somewhere(client: httpx.Clie
         ids = Counter(re.findall(r'<\w+[^<>]* id="([^"]*)"', html(client, page)))
         assert [name for name, count in ids.items() if count > 1] == [], page
         for kind, target in re.findall(r'<(\w+)[^<>]* (?:href|src)="([^"]*)"', html(client, page)):
-            if re.match("[a-z]+:", target):
+            if re.match("[a-z]+:", target) or target in ("/walk", "/operate", "/docs"):
                 assert kind == "a", f"{page} loads {target}"
                 continue
             address, _, anchor = urljoin(page, target).partition("#")

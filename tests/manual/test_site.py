@@ -108,3 +108,14 @@ async def test_a_transcript_cannot_be_copied_with_one_click(page: Page) -> None:
     transcript = page.locator("pre", has_text="only shows the plan")
     await transcript.hover()
     await expect(transcript.get_by_role("button")).to_have_count(0)
+
+
+async def test_the_header_leads_back_to_the_product_on_a_phone(page: Page) -> None:
+    await page.set_viewport_size({"width": 360, "height": 740})
+    await page.goto("how-to/upgrade")
+    for name, target in (("Console", "/walk"), ("API", "/docs"), ("Operate", "/operate")):
+        link = page.get_by_role("navigation", name="The platform").get_by_role(
+            "link", name=name, exact=True
+        )
+        await expect(link).to_be_in_viewport(ratio=1)
+        await expect(link).to_have_attribute("href", target)

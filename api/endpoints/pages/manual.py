@@ -31,6 +31,9 @@ _STYLE = (
     "th,td{padding:.2em .8em .2em 0;text-align:left;vertical-align:top}"
     ":root{color-scheme:light dark}"
 )
+_PRODUCT_LINKS = (
+    ' · <a href="/walk">Console</a> · <a href="/operate">Operate</a> · <a href="/docs">API</a>'
+)
 _POLICY = (
     "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; connect-src 'self'; "
     "img-src 'self' data:; style-src 'self' 'unsafe-inline'; "
@@ -100,7 +103,7 @@ def _plain_page(file: Path) -> str:
     tokens = pages.parse(page)
     pages.relink(page, tokens, lambda path, _: pages.address(path) if path in present else None)
     front = "../" * pages.address(page).count("/") or "./"
-    return _document(pages.title(tokens), pages.render(tokens), front)
+    return _document(pages.title(tokens), pages.render(tokens), front, _PRODUCT_LINKS)
 
 
 def _missing_page(name: str, addresses: Iterable[str]) -> str:
@@ -119,10 +122,10 @@ def _missing_page(name: str, addresses: Iterable[str]) -> str:
     return _document(title, f"<h1>{title}</h1>{offer}", "/manual/")
 
 
-def _document(title: str, main: str, front: str) -> str:
+def _document(title: str, main: str, front: str, links: str = "") -> str:
     return (
         '<!doctype html><html lang="en"><meta charset="utf-8">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'
         f"<title>{escape(title)}</title><style>{_STYLE}</style>"
-        f'<nav><a href="{front}">Manual</a></nav><main>{main}</main>'
+        f'<nav><a href="{front}">Manual</a>{links}</nav><main>{main}</main>'
     )

@@ -3,6 +3,7 @@
 import re
 from uuid import uuid4
 
+import pytest
 from playwright.async_api import Page, Response, expect
 
 from tests.support.served_town import Town
@@ -63,3 +64,13 @@ async def test_a_new_token_keeps_the_id_of_the_examples(town: Town, page: Page) 
     await field.fill(bearer(sub=str(uuid4()))["Authorization"])
     await field.press("Enter")
     await expect(page).to_have_title(re.compile(f'"alert_id":"{example_id}"'))
+
+
+@pytest.mark.parametrize("path", ["/docs", "/manual/how-to/upgrade"])
+async def test_the_header_leads_back_to_the_product(town: Town, page: Page, path: str) -> None:
+    await page.set_viewport_size({"width": 375, "height": 667})
+    await page.goto(f"{town.api.url}{path}")
+    for name, target in (("Console", "/walk"), ("Operate", "/operate")):
+        link = page.get_by_role("link", name=name, exact=True).first
+        await expect(link).to_be_in_viewport(ratio=1)
+        await expect(link).to_have_attribute("href", target)
