@@ -70,7 +70,7 @@ class Scene:
         await self.walk(page)
         await page.evaluate(_WAKE_LOCK)
         await page.locator("#start").click()
-        await page.get_by_label("No, keep the screen on").check()
+        await page.get_by_label("Keep the screen on").check()
         await page.get_by_role("dialog").get_by_role("button", name="Start").click()
         await page.locator("#turn").wait_for()
         for lon, lat in places_along(self.way["geometry"]["coordinates"])[1:3]:

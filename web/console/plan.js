@@ -134,6 +134,7 @@ function showWalks(found) {
   if (!answer) {
     expand(false);
   }
+  drawComparing();
   if (answer) {
     chosen = answer.features.length - 1;
     byId("cards").replaceChildren(...cards(answer.features, chosen, choose));
@@ -250,11 +251,15 @@ function drawWatch() {
 
 const isExpanded = () => !byId("options").hidden;
 
+/** While routes are compared, the styles leave more of a phone's screen to the map. */
+const drawComparing = () => byId("plan").classList.toggle("comparing", Boolean(answer) && !isExpanded());
+
 /** @param {boolean} isOpen */
 function expand(isOpen) {
   byId("options").hidden = !isOpen;
   byId("from-field").hidden = !isOpen && !from.place;
   byId("more").setAttribute("aria-expanded", String(isOpen));
+  drawComparing();
   drawDeadline();
 }
 

@@ -68,13 +68,17 @@ export async function unsubscribePush() {
   }
 }
 
-/** Return an element that shows whether notifications are on, and turns them on or off. @returns {HTMLElement} */
-export function pushPanel() {
+/**
+ * Return an element that shows whether notifications are on, and turns them on or off.
+ * @param {boolean} isBrief Whether to show only the button while they are off.
+ * @returns {HTMLElement}
+ */
+export function pushPanel(isBrief = false) {
   const text = make("p", { class: "soft", role: "status" });
   const button = make("button", { type: "button" });
   const draw = () => {
     const state = pushState();
-    say(text, t(`push_${state}`));
+    say(text, isBrief && state === "off" ? "" : t(`push_${state}`));
     say(button, state === "on" ? t("push_turn_off") : state === "off" ? t("push_turn_on") : "");
   };
   button.onclick = async () => {

@@ -13,6 +13,8 @@ import { distance, language, list, minutes, month, number, t, units } from "./wo
 const DAY_MS = 86400000;
 /** The name by which `safe_routes` knows flights of steps. */
 const STEPS = "the steps";
+/** The advantages that a route can have over another, the most important first. */
+const ADVANTAGES = ["less_crime", "slightly_less_crime", "less_isolation", "less_traffic", "more_company", "more_step_free"];
 /** The parts of guidance that no page reads. */
 const UNUSED = { annotations: false, banner_instructions: false, overview: "false", details: false };
 
@@ -79,8 +81,30 @@ function label(walk) {
   return t(`label_${isShortest ? "shortest" : walk.label.split(", ").at(-1)}`);
 }
 
+/** Return by how many per cent a route passes less crime than the shortest. @param {any} walk @param {any} shortest */
+const crimeAvoided = (walk, shortest) => number(Math.round(100 * (1 - walk.exposure / shortest.exposure)));
+
 /**
- * Return a selectable card for each route. The cards are radio buttons, so the arrow keys move between them.
+ * Return the advantages over the shortest route that a card names: the main one, and the main one that also sets the route apart from the
+ * previous card. Only the server decides what counts as an advantage.
+ * @param {any} walk
+ */
+function cardAdvantages({ advantages, advantages_over_previous: overPrevious }) {
+  const all = ADVANTAGES.filter((name) => advantages.includes(name));
+  const distinctive = all.find((name) => overPrevious?.includes(name));
+  return all.filter((name, i) => i === 0 || name === distinctive);
+}
+
+/** Return the words of a card that say what a route gains over the shortest, or "". @param {any} walk @param {any} shortest */
+function cardGain(walk, shortest) {
+  const words = (/** @type {string} */ name) =>
+    name === "less_crime" ? t("card_less_crime", { n: crimeAvoided(walk, shortest) }) : t(`gain_${name}`);
+  return walk === shortest ? "" : cardAdvantages(walk).map(words).join(", ");
+}
+
+/**
+ * Return a selectable card for each route, with its cost and its gain.
+ * The cards are radio buttons, so the arrow keys move between them.
  * @param {any[]} features
  * @param {number} chosen
  * @param {(i: number) => void} onchoose
@@ -93,6 +117,7 @@ export function cards(features, chosen, onchoose) {
       make("input", { type: "radio", name: "walk", value: i, checked: i === chosen, onchange: () => onchoose(i) }),
       make("strong", {}, label(walk)),
       make("span", {}, make("b", {}, minutes(walk.duration_s)), " ", make("small", {}, distance(walk.length_m))),
+      make("span", { class: "gain" }, cardGain(walk, features[0].properties)),
     ),
   );
 }
@@ -121,7 +146,7 @@ function gains(walk, shortest) {
   const found = [];
   const streets = avoidedStreets(walk, shortest);
   if (walk.advantages.includes("less_crime")) {
-    found.push(t("less_crime", { n: number(Math.round(100 * (1 - walk.exposure / shortest.exposure))) }));
+    found.push(t("less_crime", { n: crimeAvoided(walk, shortest) }));
   } else if (walk.advantages.includes("slightly_less_crime")) {
     found.push(t("slightly_less_crime"));
   }
@@ -185,8 +210,9 @@ function warnings(walk) {
 }
 
 /**
- * Describe a route in list items. `summary` has its main advantage and its warnings, and is always shown. `details` has the other
- * advantages and the unmarked crossings, and is shown under "More". The age of the crime data is a warning if they are old.
+ * Describe a route in list items. `summary` has its warnings and the advantages that its card leaves unexplained, and is always shown.
+ * `details` has the other advantages and the unmarked crossings, and is shown under "More". The age of the crime data is a warning if they
+ * are old.
  * @param {any} walk
  * @param {any} answer The whole response of safe_routes.
  */
@@ -195,8 +221,13 @@ export function facts(walk, answer) {
   const warned = [...warnings(walk), ...distantEnds(answer)];
   const details = walk === shortest ? [] : gains(walk, shortest);
   // A walk with more crime shows at once everything that it avoids in return.
-  const shown = details.splice(0, walk.exposure > shortest.exposure ? details.length : 1);
-  const gain = [...shown, gainOverPrevious(walk, answer.features)].join(" ").trim();
+  const shown = walk.exposure > shortest.exposure ? details.splice(0) : [];
+  const isExplainedByCard = !shown.length && cardAdvantages(walk).some((name) => walk.advantages_over_previous?.includes(name));
+  const comparison = gainOverPrevious(walk, answer.features);
+  if (comparison) {
+    (isExplainedByCard ? details : shown).push(comparison);
+  }
+  const gain = shown.join(" ");
   const isOnlyWalk =
     answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && !walk.cautions.includes("fast_road");
   if (isOnlyWalk) {
@@ -213,7 +244,7 @@ export function facts(walk, answer) {
   }
   /** @param {string} kind @param {string | undefined} text */
   const item = (kind, text) => (text ? [make("li", { class: kind }, text)] : []);
-  const plain = gain || warned.length ? undefined : details.shift();
+  const plain = gain || warned.length || cardGain(walk, shortest) ? undefined : details.shift();
   return {
     summary: [...item("good", gain), ...item("soft", plain), ...item("bad", warned.join(" "))],
     details: details.flatMap((text) => item("soft", text)),

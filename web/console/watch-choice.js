@@ -1,13 +1,12 @@
 // @ts-check
-// The dialog that explains what happens when the phone is locked, and lets the walker choose how
-// the walk is watched: through this page with the screen on, through a tracker app, or by arrival
-// time only.
+// The dialog that asks whether the phone will be locked, and so how the walk is watched: by arrival time only, through this page with
+// the screen on, or through a tracker app. The walker is about to leave, so it has at most 40 words.
 
 import { rpc } from "./call.js";
 import { showDialog } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { preference, setPreference } from "./preferences.js";
-import { pushPanel } from "./push.js";
+import { pushPanel, pushState } from "./push.js";
 import { person } from "./session.js";
 import { setUpTracker } from "./tracker-setup.js";
 import { ago, t } from "./words.js";
@@ -41,7 +40,7 @@ export async function chooseWatch(confirm, chosen = preference("watchBy") ?? "ti
   });
   const heard = trackerHeardAt();
   heard.then((at) => say(trackerState, at ? t("tracker_last_heard", { ago: ago(at) }) : t("tracker_none")));
-  const content = [make("fieldset", {}, make("legend", {}, t("lock_explained")), options), pushPanel()];
+  const content = [make("fieldset", { "aria-label": t("lock_title") }, options), pushState() === "off" ? pushPanel(true) : null];
   const buttons = [{ label: confirm, value: "yes", isMain: true }, { label: t("not_now") }];
   if (!(await showDialog(t("lock_title"), content, buttons))) {
     return null;

@@ -195,16 +195,17 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     facts = page.locator("#facts li")
     good = "75% less reported crime than the shortest."
     bad = "Isolated for 200 m. No crime data for 100 m. Police data up to Dec 2017."
-    await expect(facts).to_have_text([good, bad])
+    await expect(facts).to_have_text([bad])
     details = page.locator("#details li")
-    await expect(details).to_have_text(["Avoids 300 m of isolated ways."])
+    await expect(details).to_have_text([good, "Avoids 300 m of isolated ways."])
     await expect(details.first).to_be_hidden()
     covered = 0
     await page.reload()
     unknown = "Isolated for 200 m. No crime data here, so the risk is unknown."
     unknown += " Begins 60 m from your start. Ends 200 m from your destination."
     unknown += " The entrance may be closed when you arrive."
-    await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
+    await expect(facts).to_have_text([unknown])
+    await expect(page.locator(".gain").last).to_have_text("fewer isolated ways")
     covered = 1
     await page.reload()
     more = "More reported crime than the shortest. Police data up to Dec 2017."
