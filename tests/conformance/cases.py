@@ -29,6 +29,18 @@ DIFFERENCES = {
         "functions return",
         {"body": {"json_subset": {"openapi": "3.1.1"}}},
     ),
+    "auth-anon-denied-401": Difference(
+        "the hint asks for a token, where PostgREST gives none",
+        {
+            "body": {
+                "json_subset": {
+                    "code": "42501",
+                    "message": "permission denied for function members_only",
+                    "details": None,
+                }
+            }
+        },
+    ),
 }
 """The deliberate differences, by case id."""
 
