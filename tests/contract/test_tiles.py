@@ -46,6 +46,7 @@ def town(database: psycopg.Connection, primary: Primary, standby: Primary) -> It
     )
     database.execute("update core.road_links set all_density = 0.5 where all_density is not null")
     database.execute("update core.risk_factors set all_factors = '{0.2}' where week_hour <= 24")
+    database.execute("select core.refresh_time_of_day_factors(city_id) from core.cities")
     database.execute(
         "insert into core.crime_coverage (source, city_id, area, area_method, covered_period)"
         " select 'police', city_id, st_multi(walkable_bounds), 'given',"

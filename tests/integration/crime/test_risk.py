@@ -67,6 +67,18 @@ def test_risk_matches_the_documented_formula(db: psycopg.Connection, city: int) 
     assert np.ptp(model.rates(), axis=0).max() > 0.1, "the neighbourhoods differ"
 
 
+def test_a_tile_of_the_whole_week_has_the_mean_factors_of_each_neighbourhood(db, city):
+    commit_crimes(db, some_crimes(600))
+    refresh(db)
+    hours = db.execute(
+        "select all_factors, street_factors from core.risk_factors order by week_hour"
+    )
+    hourly = np.array(hours.fetchall())
+    assert np.ptp(hourly, axis=2).max() > 0, "the neighbourhoods differ"
+    weekly = db.execute("select * from core.week_factors(%s, null)", [city]).fetchone()
+    np.testing.assert_allclose(weekly, np.average(hourly, axis=0, weights=[5] * 24 + [2] * 24))
+
+
 def test_risk_follows_the_local_hour(db: psycopg.Connection, city: int) -> None:
     commit_crimes(db, some_crimes(300))
     refresh(db)

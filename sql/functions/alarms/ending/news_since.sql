@@ -5,6 +5,10 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
+    -- Most all-clears have no time, and PostgreSQL would plan the query again for each of them.
+    if p_said_at is null then
+        return '{}';
+    end if;
     return array(
         select distinct s.source
         from core.alert_events as e

@@ -9,7 +9,7 @@ set jit = 'off'
 as $$
 declare
     v_highways constant text[] := core.tile_highways(p_z);
-    v_factors constant record := core.week_factors(p_city_id, p_week_hour, null);
+    v_factors constant record := core.week_factors(p_city_id, p_week_hour);
     v_all_factors constant float8[] := v_factors.all_factors;
     v_street_factors constant float8[] := v_factors.street_factors;
 begin

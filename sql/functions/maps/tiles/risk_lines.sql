@@ -13,7 +13,7 @@ as $$
 declare
     v_highways constant text[] := core.tile_highways(p_z);
     v_bounds constant box := box(st_transform(p_box, p_utm_srid));
-    v_factors constant record := core.week_factors(p_city_id, p_week_hour, v_bounds);
+    v_factors constant record := core.week_factors(p_city_id, p_week_hour);
     -- Copy the arrays into variables, because fields of a record would be unpacked again for every street.
     v_all_factors constant float8[] := v_factors.all_factors;
     v_street_factors constant float8[] := v_factors.street_factors;

@@ -8,7 +8,7 @@ insert into core.time_of_day_factors (city_id, neighbourhood, all_factors, stree
 select p_city_id, t.neighbourhood, array_agg(t.all_factor order by t.time_of_day), array_agg(t.street_factor order by t.time_of_day)
 from (
     select
-        (w.week_part - 1) % 3 as time_of_day,
+        core.time_of_day(w.week_part) as time_of_day,
         n.neighbourhood,
         sum(w.share * n.all_factor) / sum(w.share) as all_factor,
         sum(w.share * n.street_factor) / sum(w.share) as street_factor

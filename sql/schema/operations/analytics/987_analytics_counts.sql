@@ -51,7 +51,8 @@ create table if not exists core.time_of_day_factors (
     street_factors float8[] not null,
     primary key (city_id, neighbourhood)
 );
-comment on table core.time_of_day_factors is 'Factors that turn crime density into the risk by day, in the evening and at night, for the analysts'' maps. They are means of core.risk_factors.';
+comment on table core.time_of_day_factors is 'Factors that turn crime density into the risk by day, in the evening and at night, for the analysts'' maps and the tiles of the whole week. They are means of core.risk_factors.';
+grant select on core.time_of_day_factors to saferoute_api;
 
 create table if not exists core.counted_people (
     user_id uuid not null,

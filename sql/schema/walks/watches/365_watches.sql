@@ -129,7 +129,10 @@ comment on column core.watches.note is 'The walker''s note, such as a number pla
 comment on column core.watches.kept_notes is 'The notes that were replaced or removed once she had been late. An alert still shows them, because somebody else may have held the phone.';
 comment on column core.watches.told is 'The message that contacts were sent when the watch ended, as core.told_at_end names it; null if there was none.';
 comment on column core.watches.skipped_look_at is 'The time of the regular check that the sweep leaves out (see core.may_skip_look); null if it leaves out none.';
-create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
+-- The watches of one sweep share their next_look_at. With deduplication, one old row that a scan cannot yet mark as
+-- dead would keep the entries of all the others, and each sweep would read their rows until the next vacuum.
+create index if not exists watches_due on core.watches (next_look_at) with (deduplicate_items = off)
+where next_look_at is not null;
 create index if not exists watches_alerted on core.watches (user_id) where alert_id is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 -- To find a walker's running watches among her ended ones, a query must say "ended_at is null".
