@@ -18,6 +18,8 @@ from ops.shared.trial import is_trial
 
 DIRECTORY = STATE / "demo"
 STREETS, STREET_CRIMES, INCIDENTS = "wexbourne.osm.pbf", "wexshire-street.csv", "incidents.csv"
+AREA = "gcne"
+"""The geohash in which the city's centre lies."""
 # The time zone confirms the hours, which the import would doubt: made-up burglars work until dawn.
 INCIDENT_LOG = Request(
     demo_city.NAME,
@@ -58,6 +60,7 @@ def demo(directory: Path, seed: int = 1, write_only: bool = False) -> None:
     print(f"Loaded the streets and crimes of the made-up city {demo_city.NAME} from {directory}.")
     if is_trial(settings()):
         past.add()
+        print(f"To see its region split by geohash, run `saferoute partitions split {AREA}`.")
 
 
 def write(directory: Path, seed: int) -> tuple[Path, Path, Path]:

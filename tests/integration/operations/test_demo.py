@@ -1,10 +1,12 @@
 """The demo city through the real importers, as `make up` loads it."""
 
+import re
 from collections.abc import Iterable
 from pathlib import Path
 
 import psycopg
 
+from common.system.paths import REPOSITORY
 from ops.deployment.local import first_city
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.postgres import Primary
@@ -51,6 +53,22 @@ def counts(db: psycopg.Connection, relations: Iterable[str]) -> list[int]:
     return [db.execute(f"select count(*) from {each}").fetchone()[0] for each in relations]
 
 
+def split_and_merge(db: psycopg.Connection, outbox: Path, said: str) -> None:
+    """Run the split that the demo names, and the merge that is then suggested."""
+    leaves = "select count(distinct tableoid), count(*) from core.crime_data"
+    before = db.execute(leaves).fetchone()
+    db.commit()
+    [split] = re.findall(r"`saferoute (partitions split \w+)`", said)
+    assert split in (REPOSITORY / "docs/how-to/keep-partitions-healthy.md").read_text()
+    run(db, outbox, *split.split())
+    divided = db.execute(leaves).fetchone()
+    assert divided[0] > before[0] and divided[1] == before[1]
+    [(merge,)] = db.execute("select command from core.suggest_regions()").fetchall()
+    db.commit()
+    run(db, outbox, *merge.split()[1:])
+    assert db.execute(leaves).fetchone() == before
+
+
 def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path: Path) -> None:
     public = {"SAFEROUTE_PUBLIC_URL": "https://walks.example"}
     [line] = run(db, tmp_path, "demo", "--directory", tmp_path, **public).splitlines()
@@ -74,9 +92,10 @@ def test_a_trials_demo_has_a_silent_past_that_goes_with_the_city(
     run(db, tmp_path, "demo", "--directory", tmp_path)
     first_city.load(primary.conninfo(db.info.dbname), first_city.Wish(None, None, None), None)
     assert not any(counts(db, PAST)), "going public removes the past"
-    run(db, tmp_path, "demo", "--directory", tmp_path)
+    said = run(db, tmp_path, "demo", "--directory", tmp_path)
     views = db.execute("select viewname from pg_views where schemaname = 'analytics'").fetchall()
     assert 0 not in counts(db, [*PAST, *(f"analytics.{name}" for (name,) in views)])
     assert set(counts(db, FAULTS)) == {0}
+    split_and_merge(db, tmp_path, said)
     run(db, tmp_path, "cities", "remove", "Wexbourne", "--yes")
     assert set(counts(db, [*PAST, "core.counted_people", "core.regions"])) == {0}
