@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from tests.migration.releases import NEEDS_RESTART, PREVIOUS
-from tests.support.released_server import Server, serving
+from tests.support.released_server import Server, close_an_alert, serving
 from tests.support.upgrading import LINKS, failed, summary
 
 pytestmark = [pytest.mark.servers, pytest.mark.outside]
@@ -37,7 +37,9 @@ def server(folder: Path) -> Iterator[Server]:
         yield server
 
 
-def test_the_previous_release_is_upgraded_under_calls_with_an_open_alert(folder: Path) -> None:
+def test_the_previous_release_is_upgraded_under_calls_with_open_and_closed_alerts(
+    folder: Path,
+) -> None:
     walk = (
         "select array[a.state, w.state, a.alert_id::text]"
         " from core.alerts as a inner join core.watches as w using (journey_id)"
@@ -45,6 +47,7 @@ def test_the_previous_release_is_upgraded_under_calls_with_an_open_alert(folder:
     with serving(PREVIOUS, folder / PREVIOUS) as server:
         before, pids = server.ask(walk), server.pids()
         assert before[:2] == ["active", "active"]
+        closed_id, link = close_an_alert(server)
         said = server.run("upgrade")
         made = server.calls_after(0)
         print(said, summary(made))
@@ -54,6 +57,10 @@ def test_the_previous_release_is_upgraded_under_calls_with_an_open_alert(folder:
         assert "nothing to apply" in server.run("migrate", "--dry-run")
         assert server.ask(walk) == before
         assert {call.function for call in made} >= set(LINKS)
+        is_open = "select ended_at is null from core.alerts where alert_id = %s"
+        assert not server.ask(is_open, closed_id)
+        server.call("resume_by_link", token=link)
+        assert server.ask(is_open, closed_id), "the contact can still take back his all-clear"
 
 
 def test_a_dry_run_lists_the_steps_and_changes_nothing(server: Server) -> None:

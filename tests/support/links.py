@@ -35,11 +35,17 @@ def add_links(connection: psycopg.Connection, walker: str) -> dict[str, str]:
     She needs a watched walk and an alert with a contact. Kinds that a release lacks are left out.
     """
     connection.execute(_ACCOUNT, [walker, f"{walker}@wexbourne.org"])
-    tokens = {}
-    for table, row in _ROWS.items():
-        if connection.execute("select to_regclass(%s)", [f"core.{table}"]).fetchone() != (None,):
-            tokens[table] = secrets.token_urlsafe(32)
-            values = {"token": tokens[table].encode(), "walker": walker}
-            added = connection.execute(f"insert into core.{table} {row} limit 1", values)
-            assert added.rowcount, table
-    return tokens
+    return {
+        table: add_link(connection, table, walker)
+        for table in _ROWS
+        if connection.execute("select to_regclass(%s)", [f"core.{table}"]).fetchone() != (None,)
+    }
+
+
+def add_link(connection: psycopg.Connection, table: str, walker: str) -> str:
+    """Store one link of a walker's in `table`, and return its token."""
+    token = secrets.token_urlsafe(32)
+    values = {"token": token.encode(), "walker": walker}
+    added = connection.execute(f"insert into core.{table} {_ROWS[table]} limit 1", values)
+    assert added.rowcount, table
+    return token

@@ -10,10 +10,12 @@ from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
+import httpx
+
 from ops.servers.supervision import Supervisor
 from tests.migration.releases import NEEDS_RESTART
 from tests.support import named_town
-from tests.support.links import add_links
+from tests.support.links import add_link, add_links
 from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, polling
 from tests.support.waiting import wait_for
@@ -65,6 +67,13 @@ class Server:
         with self.stack.connect("admin", "primary") as admin:
             return admin.execute(query, values).fetchone()[0]
 
+    def call(self, function: str, bearer: str | None = None, **arguments: object) -> Any:
+        headers = {"Authorization": f"Bearer {bearer}"} if bearer else {}
+        url = f"http://127.0.0.1:{self.stack.ports[3]}/rpc/{function}"
+        response = httpx.post(url, json=arguments, headers=headers, timeout=30)
+        assert response.is_success, response.text
+        return response.json()
+
     def pids(self) -> dict[str, int]:
         return {each.name: each.pid for each in Supervisor(self.stack.folder).processes()}
 
@@ -73,6 +82,19 @@ class Server:
         count = len(calls(self.log))
         wait_for(lambda: len(calls(self.log)) >= count + 30, "further calls", 60)
         return [call for call in calls(self.log) if call.began > moment]
+
+
+def close_an_alert(server: Server) -> tuple[str, str]:
+    """Raise a new person's SOS, and let her contact close it. Return its id and his link."""
+    walker = str(uuid4())
+    bearer = server.run("token", "--sub", walker).strip()
+    server.ask(CONTACT, walker)
+    alert_id = server.call("raise_sos", bearer, alert_id=str(uuid4()))["alert_id"]
+    wait_for(lambda: server.ask(IS_ALERTED, walker), "a message to the contact", 60)
+    with server.stack.connect("admin", "primary") as admin:
+        link = add_link(admin, "alert_links", walker)
+    server.call("resolve_by_link", token=link)
+    return alert_id, link
 
 
 @contextmanager

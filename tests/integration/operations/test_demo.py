@@ -62,7 +62,8 @@ def split_and_merge(db: psycopg.Connection, outbox: Path, said: str) -> None:
     assert split in (REPOSITORY / "docs/how-to/keep-partitions-healthy.md").read_text()
     run(db, outbox, *split.split())
     divided = db.execute(leaves).fetchone()
-    assert divided[0] > before[0] and divided[1] == before[1]
+    assert divided[0] > before[0]
+    assert divided[1] == before[1]
     [(merge,)] = db.execute("select command from core.suggest_regions()").fetchall()
     db.commit()
     run(db, outbox, *merge.split()[1:])
