@@ -29,7 +29,8 @@ These calls plan a route, sign a walker up, watch her walk and raise an SOS.
 `/auth/codes` and `/auth/sign-up` take either `phone` or `email`. The sign-up returns an
 [`access_token`](auth.md#tokens), which the later calls send as `Authorization: Bearer TOKEN`. The
 app makes a UUID for each contact, journey and alert. A contact gets alerts only after
-[accepting the invitation](contacts.md).
+[accepting the invitation](contacts.md#calls-of-the-contact). `accept_contact` takes the part of the
+invitation's link after `#`. A watch notices that she is late only if it has `expected_at`.
 
 {subjects}
 ## Access and repeats

@@ -298,7 +298,7 @@ export function beginNavigation() {
   onPress("stop", () => askToEndWalk(false));
   onPress("way-sign-in", () => signedIn(""));
   onPress("way-watch-by", async () => {
-    const watchBy = await chooseWatch(t("done"), tracking.walk?.watchBy);
+    const watchBy = await chooseWatch("change", tracking.walk?.watchBy);
     if (watchBy) {
       await changeChecks({ watchBy });
     }

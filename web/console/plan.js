@@ -282,7 +282,7 @@ async function startOnRoute() {
     minutes: plannedMinutes(),
     hasOwnTime: ownMinutes !== null,
   };
-  const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch(t("start"))));
+  const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch("start")));
   if (watchBy) {
     await startWalk({ ...plan, watchBy, checkInEvery: inputById("check-in-every").value });
     leavePlanner();
@@ -364,7 +364,7 @@ export async function beginPlan() {
     byId(`mode-${name}`).onclick = () => chooseMode(name);
   }
   onPress("plan-time", changeDeadline);
-  onPress("plan-watch-by", () => chooseWatch(t("done")).then(drawWatch));
+  onPress("plan-watch-by", () => chooseWatch("change").then(drawWatch));
   onPress("save-home", async () => {
     const { place } = to;
     if (place && (await signedIn(t("save_why")))) {

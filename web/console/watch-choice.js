@@ -24,11 +24,11 @@ async function trackerHeardAt() {
 
 /**
  * Ask how the walk should be watched. Save the choice and resolve to it, or resolve to null if the dialog was dismissed.
- * @param {string} confirm The label of the main button.
+ * @param {"start" | "change"} purpose Whether the walk starts with the answer.
  * @param {WatchBy} chosen
  * @returns {Promise<WatchBy | null>}
  */
-export async function chooseWatch(confirm, chosen = preference("watchBy") ?? "time") {
+export async function chooseWatch(purpose, chosen = preference("watchBy") ?? "time") {
   const trackerState = make("span", { class: "soft", hidden: true });
   const options = /** @type {const} */ (["time", "screen", "tracker"]).map((value) => {
     const onchange = () => {
@@ -41,14 +41,16 @@ export async function chooseWatch(confirm, chosen = preference("watchBy") ?? "ti
   const heard = trackerHeardAt();
   heard.then((at) => say(trackerState, at ? t("tracker_last_heard", { ago: ago(at) }) : t("tracker_none")));
   const content = [make("fieldset", { "aria-label": t("lock_title") }, options), pushState() === "off" ? pushPanel(true) : null];
-  const buttons = [{ label: confirm, value: "yes", isMain: true }, { label: t("not_now") }];
+  // "Not now" would read as an answer to the question, and she might walk off unwatched.
+  const [confirm, decline] = purpose === "start" ? [t("start"), t("dont_start")] : [t("done"), t("close")];
+  const buttons = [{ label: confirm, value: "yes", isMain: true }, { label: decline }];
   if (!(await showDialog(t("lock_title"), content, buttons))) {
     return null;
   }
   if (chosen === "tracker" && !(await heard)) {
     await setUpTracker();
     if (!(await trackerHeardAt())) {
-      return chooseWatch(confirm, chosen);
+      return chooseWatch(purpose, chosen);
     }
   }
   setPreference("watchBy", chosen);

@@ -36,9 +36,9 @@ Prefix = Annotated[str, typer.Argument(help="Geohash prefix of one to four chara
 
 
 def split(prefix: Prefix, dry_run: console.DryRun = False, as_json: console.AsJson = False) -> None:
-    """Split a region into 32 smaller regions.
+    """Split a region, or a part of one, into smaller regions.
 
-    The prefix may also name a part of a region, whose rest is then divided as little as possible.
+    The prefix gets 32 regions, and the rest of its old region is divided as little as possible.
     In every time partition, the region's leaf partition is replaced by one leaf partition for each
     smaller region that has rows there or is likely to get some. Reads and writes continue
     meanwhile. If the command is interrupted, run it again to resume.

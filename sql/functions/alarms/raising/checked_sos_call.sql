@@ -41,7 +41,9 @@ begin
         left_out := array_append(left_out, 'raised_at');
     end if;
     -- Ignore a position with a negative accuracy, which is how phones report that they have no GPS fix.
-    if core.is_place(p_lon, p_lat) and coalesce(p_call.accuracy_m, 0) >= 0 then
+    if core.is_place(p_lon, p_lat) and coalesce(p_call.accuracy_m, 0) >= 0
+        and not core.is_swapped_in_walk(call.journey_id, p_lon, p_lat)
+    then
         call.geom := st_setsrid(st_makepoint(p_lon, p_lat), 4326);
         call.position_at := least(p_call.position_at, core.called_at(call));
         position_from := 'app';

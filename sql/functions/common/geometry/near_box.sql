@@ -15,4 +15,4 @@ $$;
 
 comment on function core.near_box(geometry, float8) is
 'Returns the box of longitudes and latitudes within p_metres of a position. If it would cross the date line, it spans all longitudes.';
-grant execute on function core.near_box(geometry, float8) to saferoute_api;
+grant execute on function core.near_box(geometry, float8) to saferoute_api, saferoute_tasks;

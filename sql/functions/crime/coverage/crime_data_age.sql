@@ -1,5 +1,6 @@
 create or replace function core.crime_data_age(p_city_id integer, p_data_until timestamptz) returns text
 language plpgsql stable strict parallel safe security invoker
+set search_path = core, public, pg_temp
 as $$
 declare
     -- Police publish up to three months late, and some only once a quarter.

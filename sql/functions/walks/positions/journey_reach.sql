@@ -6,4 +6,4 @@ $$;
 
 comment on function core.journey_reach(core.journeys) is
 'Returns the box, in degrees, within which a journey''s points are accepted: about 300 km around its origin. The function sets no search_path, so that PostgreSQL can inline it.';
-grant execute on function core.journey_reach(core.journeys) to saferoute_api;
+grant execute on function core.journey_reach(core.journeys) to saferoute_api, saferoute_tasks;
