@@ -71,7 +71,7 @@ class Scene:
         await page.evaluate(_WAKE_LOCK)
         await page.locator("#start").click()
         await page.get_by_label("Keep the screen on").check()
-        await page.get_by_role("dialog").get_by_role("button", name="Start").click()
+        await page.get_by_role("dialog").get_by_role("button", name="Start", exact=True).click()
         await page.locator("#turn").wait_for()
         for lon, lat in places_along(self.way["geometry"]["coordinates"])[1:3]:
             await page.context.set_geolocation({"longitude": lon, "latitude": lat})
@@ -168,11 +168,11 @@ async def _film(browser: Browser, file: Path) -> None:
     await page.goto(f"http://127.0.0.1:{find_profile().ports[PLAYGROUND]}")
     await page.locator("canvas").wait_for()
     await page.get_by_role("button", name="Play a walk").press("Enter")
-    await page.get_by_role("button", name="SOS: alert").wait_for()
+    await page.get_by_role("button", name="She presses SOS").wait_for()
     await shoot(3000, 600)
     for _ in range(20):
         await shoot(1000, 170)
-    await press(page.get_by_role("button", name="SOS: alert"))
+    await press(page.get_by_role("button", name="She presses SOS"))
     await page.get_by_role("log").get_by_role("link").wait_for()
     await shoot(500, 2000)
     await press(page.get_by_role("button", name="Answer as Sam"))

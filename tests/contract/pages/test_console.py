@@ -65,7 +65,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await expect(page.get_by_role("combobox", name="To")).to_have_value("Home")
     await page.get_by_role("button", name="Start").press("Enter")
     await page.get_by_role("button", name="Go without a contact").click()
-    await page.get_by_role("dialog").get_by_role("button", name="Start").press("Enter")
+    await page.get_by_role("dialog").get_by_role("button", name="Start", exact=True).press("Enter")
     await expect(page.get_by_role("heading", name="Walking home")).to_be_focused()
     await expect(page.locator(".mark-here")).to_be_visible()
     await Phone(page, town.api.url).check("guidance-map")

@@ -115,6 +115,6 @@ async def test_a_visitor_keeps_her_route(town: Town, phone: Phone, city_first: b
     await expect(page.get_by_role("radio").first).to_be_visible()
     await page.evaluate(SPY_ON_THE_MAP)
     await phone.tap("Start")
-    await page.get_by_role("dialog").get_by_role("button", name="Start").click()
+    await page.get_by_role("dialog").get_by_role("button", name="Start", exact=True).click()
     await expect(page.locator("#watch-times")).to_be_visible()
     assert len(await page.evaluate("view")) > 1, "the map shows the route, not an empty Lisbon"
