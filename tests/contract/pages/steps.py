@@ -4,7 +4,7 @@ import asyncio
 import uuid
 from collections.abc import Callable
 
-from playwright.async_api import Page, Response, expect
+from playwright.async_api import Page, Response, Route, expect
 
 from tests.support.console import Phone
 from tests.support.served_town import Town, somebody_agrees
@@ -160,3 +160,16 @@ def position_at(lon: float) -> Callable[[Response], bool]:
         sent.url.endswith("/record_points")
         and any(abs(point["lon"] - lon) < 1e-5 for point in sent.request.post_data_json["points"])
     )
+
+
+async def change_routes(page: Page, change: Callable[[dict], dict]) -> None:
+    """Pass each answer of `safe_routes` through `change`, before the page gets it."""
+
+    async def answer(route: Route) -> None:
+        response = await route.fetch()
+        if response.ok:
+            await route.fulfill(json=change(await response.json()))
+        else:  # On a busy machine the API may answer 503, and the page retries.
+            await route.fulfill(response=response)
+
+    await page.route("**/safe_routes", answer)

@@ -4,9 +4,9 @@ import re
 from typing import Any
 
 import pytest
-from playwright.async_api import Route, expect
+from playwright.async_api import expect
 
-from tests.contract.pages.steps import SOS, START, settle_in
+from tests.contract.pages.steps import SOS, START, change_routes, settle_in
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
 
@@ -16,12 +16,7 @@ LESS_CRIME = {"exposure": 100, "advantages": ["less_crime", "less_isolation"]}
 async def compare(town: Town, phone: Phone, *detours: dict[str, Any], link: str = "") -> None:
     """Show the shortest route and these detours, which the town is too small to produce."""
 
-    async def offer(route: Route) -> None:
-        response = await route.fetch()
-        if not response.ok:  # On a busy machine the API may answer 503, and the page retries.
-            await route.fulfill(response=response)
-            return
-        answer = await response.json()
+    def offer(answer):
         real = answer["features"][-1]
         shortest = {"label": "shortest", "exposure": 400, "isolated_m": 500, "advantages": []}
         labels = ("balanced", "safest")[-len(detours) :]
@@ -29,11 +24,11 @@ async def compare(town: Town, phone: Phone, *detours: dict[str, Any], link: str 
         common = real["properties"] | {"isolated_m": 200, "cautions": ["isolated"]}
         common["advantages_over_previous"] = []
         features = [real | {"properties": common | each} for each in (shortest, *others)]
-        await route.fulfill(json=answer | {"features": features})
+        return answer | {"features": features}
 
     settle_in(town, phone.walker)
     await phone.move(*START)
-    await phone.page.route("**/safe_routes", offer)
+    await change_routes(phone.page, offer)
     await phone.sign_in()
     await (phone.page.goto(f"{phone.url}/walk#{link}") if link else phone.tap("Home"))
     await expect(phone.page.get_by_role("radio")).to_have_count(len(detours) + 1)

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.async_api import BrowserContext, Page, Route, expect
 
+from tests.contract.pages.steps import change_routes
 from tests.contract.pages.taps import (
     DIALOG,
     double_tap,
@@ -164,12 +165,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     """
     covered = 0.9
 
-    async def offer_a_detour(route: Route) -> None:
-        response = await route.fetch()
-        if not response.ok:  # On a busy machine the API may answer 503, and the page retries.
-            await route.fulfill(response=response)
-            return
-        answer = await response.json()
+    def offer_a_detour(answer):
         shortest = answer["features"][0]
         shortest["properties"].update(label="shortest", exposure=400, isolated_m=500)
         detour = {"label": "safest", "exposure": 100, "isolated_m": 200, "risky_stretches": []}
@@ -187,10 +183,10 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         between = [{**safest, "properties": safest["properties"] | {"label": "balanced"}}]
         safest["properties"]["advantages_over_previous"] = ["less_isolation", "less_traffic"]
         features = [shortest, *(between if covered == 1 else []), safest]
-        await route.fulfill(json={**answer, "features": features})
+        return {**answer, "features": features}
 
     await page.add_init_script(WITHOUT_WEBGL)
-    await page.route("**/safe_routes", offer_a_detour)
+    await change_routes(page, offer_a_detour)
     await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
     facts = page.locator("#facts li")
     good = "75% less reported crime than the shortest."
