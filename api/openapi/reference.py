@@ -10,6 +10,7 @@ from api.catalogue.cache import SCHEMA
 from api.openapi import examples
 from api.openapi.document import document
 from api.schemas.functions import QUERY, Described, described
+from common.markdown import table
 
 _PAGE = """\
 # Endpoints
@@ -79,7 +80,7 @@ async def page(connection: asyncpg.Connection) -> str:
             for subject in subjects
         ),
         access=_access_table(allowed, endpoints, calls),
-        classes=_table(("class", "calls"), ((f"`{name}`", text) for name, text in classes)),
+        classes=table(("class", "calls"), ((f"`{name}`", text) for name, text in classes)),
     )
 
 
@@ -132,13 +133,8 @@ def _access_table(
         "safe to repeat only [with a key](http.md#sending-a-write-again)": with_key & functions,
     }
     rows = ((use, ", ".join(f"`{name}`" for name in sorted(groups[use]))) for use in groups)
-    return _table(("use", "calls"), rows)
+    return table(("use", "calls"), rows)
 
 
 def _call_table(calls: Iterable[_Call]) -> str:
-    return _table(("call", "purpose", "class"), (call.row for call in calls))
-
-
-def _table(headings: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> str:
-    lines = (headings, ("---",) * len(headings), *rows)
-    return "".join(f"|{'|'.join(cells)}|\n" for cells in lines)
+    return table(("call", "purpose", "class"), (call.row for call in calls))

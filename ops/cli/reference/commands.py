@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from common.markdown import table
 from ops.cli.command_groups import TASKS
-from ops.cli.reference.markdown import table
 
 _HEAD = """\
 # Commands

@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 import psycopg
 
+from common.markdown import table
 from ops.cli.reference import catalogue, life_cycles, retention
-from ops.cli.reference.markdown import table
 from ops.database.analysts import dictionary
 
 _ERRORS = """\

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import psycopg
 
+from common.markdown import table
 from ops.cli.reference import catalogue, table_pictures
 from ops.cli.reference.catalogue import Column, Table
-from ops.cli.reference.markdown import table
 
 _PAGE = """\
 # Tables: {name}

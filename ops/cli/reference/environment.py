@@ -4,8 +4,8 @@ from typing import Any
 
 from pydantic import SecretStr
 
+from common.markdown import table
 from common.settings import Settings
-from ops.cli.reference.markdown import table
 
 _HEAD = """\
 # Settings: environment variables

@@ -3,7 +3,7 @@
 import tomllib
 from pathlib import Path
 
-from ops.cli.reference.markdown import table
+from common.markdown import table
 
 Group = dict[str, str]
 _PAGE = """\

@@ -5,7 +5,7 @@ from typing import Any
 
 import psycopg
 
-from ops.cli.reference.markdown import table
+from common.markdown import table
 
 _PAGE = """\
 # Life cycles of alerts and watches

@@ -11,8 +11,8 @@ from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
 
+from common.markdown import table
 from common.system.paths import REPOSITORY
-from ops.cli.reference.markdown import table
 
 Entry = Mapping[str, Any]
 BENCH = REPOSITORY / "bench"

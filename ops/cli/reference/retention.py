@@ -2,7 +2,7 @@
 
 import psycopg
 
-from ops.cli.reference.markdown import table
+from common.markdown import table
 from ops.people import expiry
 
 _PAGE = """\
