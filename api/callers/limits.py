@@ -35,11 +35,14 @@ from api.shared.errors import Headers, RequestError
 from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis, RedisGoneError
 from common.redis.patience import patiently
+from common.redis.scripts import SKIP_THE_DISK
 
 logger = logging.getLogger("saferoute.api")
 
 FAIL_CLOSED = frozenset({"sign_in", "sign_up", "codes"})
 """The endpoint classes whose calls are refused while Redis is down."""
+_BRIEF_S = 300
+"""A restart of Redis may reset a counter that expires within this many seconds."""
 
 
 class Standing(NamedTuple):
@@ -76,17 +79,18 @@ class _Script:
 # KEYS: the counts of the previous and the current window. ARGV: the limit, the weight of the
 # previous window, the current count's lifetime in seconds, the request's cost.
 _COUNTER = _Script(
-    """
+    f"""
 local counts = redis.call('MGET', KEYS[1], KEYS[2])
 local last, current = tonumber(counts[1] or 0), tonumber(counts[2] or 0)
 local cost = tonumber(ARGV[4])
 if math.floor(last * ARGV[2]) + current + cost > tonumber(ARGV[1]) then
-    return {0, last, current}
+    return {{0, last, current}}
 end
+if tonumber(ARGV[3]) <= {_BRIEF_S} then {SKIP_THE_DISK} end
 if redis.call('INCRBY', KEYS[2], cost) == cost then
     redis.call('EXPIRE', KEYS[2], ARGV[3])
 end
-return {1, last, current + cost}
+return {{1, last, current + cost}}
 """
 )
 # The moving window. It combines two scripts of the `limits` library, so that one round trip both

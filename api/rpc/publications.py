@@ -23,6 +23,7 @@ from api.shared.metrics import PUBLICATIONS
 from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis, RedisGoneError
 from common.redis.keys import last_key
+from common.redis.scripts import SKIP_THE_DISK
 
 KEPT_S = 600
 """The TTL of a journey's newest position in Redis, in seconds. It must exceed the lag of any
@@ -37,6 +38,7 @@ _MAX_IN_FLIGHT = 2048  # the most publications in flight; further ones are dropp
 _PUBLISH_POSITION = f"""
 local last = redis.call('GET', KEYS[1])
 if last and tonumber(string.match(last, '"seq":(%d+)')) >= tonumber(ARGV[1]) then return 0 end
+{SKIP_THE_DISK}
 redis.call('SET', KEYS[1], ARGV[2], 'EX', {KEPT_S})
 redis.call('SPUBLISH', KEYS[2], ARGV[2])
 return 1

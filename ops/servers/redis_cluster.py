@@ -47,8 +47,7 @@ OPTIONS = {
     # deleted data from the disk sooner: an erased person's sessions, for example, stay in that file
     # until it is rewritten.
     "auto-aof-rewrite-min-size": "1mb",
-    # A busy server rewrites that file every few minutes, while calls compete for the CPU.
-    # Compression would double the work, and save only a tenth of the file.
+    # Compression would double the CPU time of a rewrite, and save only a tenth of the file.
     "rdbcompression": "no",
     "cluster-node-timeout": "2000",
     # If a shard has no master, keep serving the keys of the other shards.

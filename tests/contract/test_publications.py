@@ -152,6 +152,7 @@ def test_the_newest_position_is_published_and_cached(
             str(third["recorded_at"])[:-1]
         )
         assert 0 < client.ttl(key) <= KEPT_S
+        assert not redis_cluster.is_appended(key)
 
 
 @pytest.mark.parametrize("alone", [False, True])

@@ -90,6 +90,11 @@ class TestCluster:
             shards = client.execute_command("CLUSTER SLOTS")
         return [master[1] for first, last, master, *_ in shards if first <= slot <= last]
 
+    def is_appended(self, key: str) -> bool:
+        """Return whether the master of this key has written it to its append-only file."""
+        files = self.master_of(key).data.glob("appendonlydir/*.incr.aof")
+        return any(key.encode() in file.read_bytes() for file in files)
+
     def wait_for_promotion(self, key: str, instead_of: RedisNode) -> RedisNode:
         """Wait until a node other than `instead_of` is the master of this key, and return that
         node.
@@ -151,6 +156,7 @@ def start_cluster(
     TLS.
     """
     options = {**OPTIONS, "cluster-node-timeout": str(dead_ms), "appendfsync": "no"}
+    options["auto-aof-rewrite-percentage"] = "0"  # A rewrite would mislead `is_appended`.
     nodes = [
         RedisNode(folder / f"redis-{n}", free_port(), free_port(), identity=identity)
         for n in range(1, 7)

@@ -1,6 +1,6 @@
 """Rewrites the files of every Redis node, so that deleted and expired data leaves the disk.
 
-The append-only file holds every position that was ever written until it is rewritten, and Redis
+The append-only file holds deleted sessions and expired positions until it is rewritten, and Redis
 does that by itself only when the file has grown. A replica also keeps the snapshot that it was last
 synchronised from.
 """

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import ExitStack
+from uuid import uuid4
 
 import httpx
 import psycopg
@@ -21,7 +22,7 @@ from tests.support.answers import assert_error
 from tests.support.nginx import running_gateway
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
-from tests.support.serving import serve
+from tests.support.serving import bearer, serve
 from tests.support.waiting import eventually
 
 
@@ -87,6 +88,29 @@ def test_api_processes_share_one_rate_limit_counter(clients: list[httpx.Client])
     somebody = person()
     statuses = [call(clients[n % 2], "reads", **somebody).status_code for n in range(6)]
     assert statuses == [200, 200, 200, 429, 429, 429]
+
+
+@pytest.mark.parametrize(("window", "is_on_disk"), [(60, False), (3600, True)])
+def test_every_counter_reaches_the_replica_but_only_a_lasting_one_the_disk(
+    clients: list[httpx.Client],
+    database: psycopg.Connection,
+    redis_cluster: TestCluster,
+    window: int,
+    is_on_disk: bool,
+) -> None:
+    set_limits(database, clients, "update core.rate_limits set window_s = %s", [window])
+    subject = str(uuid4())
+
+    def copies() -> list[bytes]:
+        found = []
+        for node in redis_cluster.nodes:
+            with node.connect(redis_cluster.password) as redis:
+                found += redis.keys(f"*{subject}*")
+        return found
+
+    assert call(clients[0], "reads", **bearer(sub=subject)).status_code == 200
+    eventually(lambda: len(copies()) == 2)
+    assert redis_cluster.is_appended(copies()[0].decode()) == is_on_disk
 
 
 def test_api_processes_share_the_counter_of_a_hard_limit(clients: list[httpx.Client]) -> None:

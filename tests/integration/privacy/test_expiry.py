@@ -130,6 +130,8 @@ async def test_positions_leave_redis_and_its_files_when_the_page_says(
         with redis.Redis(port=master.port, password=redis_cluster.password) as node:
             await asyncio.to_thread(wait_for, lambda: node.exists(last_key(topic)), "the position")
             assert 0 < node.ttl(last_key(topic)) <= kept["redis_positions"].total_seconds()
+            node.bgrewriteaof()  # Only a rewrite puts a position on the master's disk.
+            wait_for(lambda: not node.info()["aof_rewrite_in_progress"], "the first rewrite")
             node.pexpire(last_key(topic), 0)
         await publisher.close()
         await pipeline.close()
