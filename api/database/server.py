@@ -78,6 +78,7 @@ class Server:
         self._changed = changed
         self.lanes = Lanes(self._size)
         self.uploads = Lanes(self._size, self._size // 2)
+        self.help_searches = Lanes(self._size, self._size // 2)
         # Behind a pooler, priority calls have their own pool, and so the second of these stacks.
         self._idle: tuple[list[asyncpg.Connection], ...] = ([], [])
         self._opened: dict[asyncpg.Connection, float] = {}
@@ -115,7 +116,7 @@ class Server:
             size=self._size,
             open=len(self._opened),
             busy=self.busy - waiting,
-            waiting=waiting + self.uploads.waiting,
+            waiting=waiting + self.uploads.waiting + self.help_searches.waiting,
         )
 
     async def look(self) -> None:
@@ -378,7 +379,7 @@ class Server:
         if self.state != state:
             self.state, self.lag_s = state, 0.0
             self._nudged.set()
-            for queue in (self.lanes, self.uploads):
+            for queue in (self.lanes, self.uploads, self.help_searches):
                 queue.turn_away(ServerGoneError())
             for idle in self._idle:
                 while idle:

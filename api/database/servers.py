@@ -102,12 +102,16 @@ class Servers:
         *,
         after: Position | None = None,
         is_priority: bool = False,
+        is_for_help: bool = False,
         absences: Collection[str] = (),
     ) -> list[asyncpg.Record]:
         """Run a read-only statement, on a standby if there is one, and return its rows.
 
         The statement sees all writes up to the WAL position `after`. With `is_priority` it may use
         the reserved connections.
+
+        A search for help (`is_for_help`) queues with the writes, because reads get hardly any
+        connection in an overload. Anybody can send such searches, so they share half of the pool.
 
         If a server is lost, the statement is retried on another server. If a standby cancels the
         statement because of a conflict with WAL replay, it is retried once. `absences` lists
@@ -125,9 +129,10 @@ class Servers:
             if refusal is not None and self._primary not in (None, server):
                 continue
             try:
-                rows = await server.run(
-                    _GATE + statement, arguments, timeout, is_priority, is_read=True
-                )
+                async with server.help_searches.turn() if is_for_help else contextlib.nullcontext():
+                    rows = await server.run(
+                        _GATE + statement, arguments, timeout, is_priority, is_read=not is_for_help
+                    )
             except ServerGoneError:
                 timeout = max(until - time.monotonic(), _LEAST_TIMEOUT)
                 continue

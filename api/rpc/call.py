@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 import asyncpg
 import orjson
 
+from api.callers.overload import NEVER_SHED
 from api.catalogue.cache import SCHEMA, Catalogue
 from api.catalogue.functions import Endpoint
 from api.database.consistency import Position
@@ -190,6 +191,7 @@ class Dispatcher:
                     timeout,
                     after=call.after,
                     is_priority=is_priority,
+                    is_for_help=call.endpoint.name in NEVER_SHED,
                     absences=contents.absences,
                 )
             else:

@@ -11,6 +11,7 @@ import contextlib
 import logging
 from collections import deque
 from collections.abc import AsyncIterator
+from functools import partial
 from pathlib import Path
 from typing import cast
 
@@ -112,7 +113,7 @@ class RouteEngine:
         Yield None if the engine is unavailable or cannot handle the request. The block must then
         run the SQL function, which searches in PostgreSQL or reports the invalid argument. Such
         blocks take turns, so that the slow searches leave most connections to other calls. A
-        search for help never waits for a turn.
+        search for help never waits behind them.
 
         Raises RequestError (503) if no database server is available, or if `timeout` passes while
         the call waits for a busy engine or for a turn.
@@ -145,13 +146,14 @@ class RouteEngine:
         plan, tell = _STATEMENTS[function]
         if path == OSRM_PATH:
             tell = _TELL_BRIEFLY
+        is_for_help = function in NEVER_SHED
+        read = partial(self._servers.read, timeout=timeout, after=after, is_for_help=is_for_help)
         try:
-            [[question]] = await self._servers.read(plan, [arguments], timeout, after=after)
+            [[question]] = await read(plan, [arguments])
             found = await self._search(function, question, timeout) if question else _UNKNOWN
             if found == _UNKNOWN:
                 return None
-            search = [question, found.decode()]
-            [[answer]] = await self._servers.read(tell, search, timeout, after=after)
+            [[answer]] = await read(tell, [question, found.decode()])
         except asyncpg.PostgresError:
             return None
         return str(answer) if answer is not None else None

@@ -13,9 +13,12 @@ import pytest
 
 from tests.support.answers import assert_error
 from tests.support.held import holding
+from tests.support.metrics import samples
 from tests.support.postgres import Primary
 from tests.support.serving import bearer, serve
 from tests.support.waiting import eventually
+
+FIVE_CONNECTIONS = {"SAFEROUTE_DATABASE_CONNECTIONS": "13", "SAFEROUTE_API_PROCESSES": "2"}
 
 
 @pytest.fixture
@@ -25,9 +28,9 @@ def client(
     """Yield a client of an API with five connections per server, one reserved for
     priority calls.
     """
-    settings = {"SAFEROUTE_DATABASE_CONNECTIONS": "13", "SAFEROUTE_API_PROCESSES": "2"}
+    ports = [primary.port, standby.port]
     with (
-        serve([primary.port, standby.port], "contract", primary.password, **settings) as api,
+        serve(ports, "contract", primary.password, **FIVE_CONNECTIONS) as api,
         httpx.Client(base_url=api.url) as connected,
     ):
         yield connected
@@ -68,6 +71,21 @@ def test_calls_for_help_succeed_while_all_other_connections_are_busy(
         assert_error(answer, 503, "PGRST003")
         assert answer.headers["retry-after"] == "1"
     assert client.post(f"/rpc/{slow}").status_code == 204
+
+
+@pytest.mark.usefixtures("database")
+def test_a_flood_of_searches_for_help_leaves_connections_to_writes(primary: Primary) -> None:
+    with (
+        serve([primary.port], "contract", primary.password, **FIVE_CONNECTIONS) as api,
+        httpx.Client(base_url=api.url, headers=bearer(sub=str(uuid4())), timeout=30) as client,
+        ThreadPoolExecutor(8) as pool,
+        psycopg.connect(primary.conninfo("contract")) as blocker,
+    ):
+        blocker.execute("lock table core.cities")
+        calls = [pool.submit(client.get, "/rpc/help_nearby?lon=1&lat=1") for _ in range(8)]
+        eventually(lambda: samples(api)["saferoute_requests_in_flight", frozenset()] == 8)
+        assert client.post("/rpc/count_call", json={}).is_success
+        assert not any(call.done() for call in calls)
 
 
 def test_searches_and_tiles_are_shed_while_reads_queue_and_come_back_afterwards(

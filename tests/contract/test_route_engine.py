@@ -5,8 +5,9 @@ import json
 import signal
 import socketserver
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import nullcontext, suppress
+from functools import partial
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -16,6 +17,7 @@ import psutil
 import psycopg
 import pytest
 
+from api.database.lanes import LONGEST
 from api.rpc.route_engine import RouteEngine
 from common.graphs.limits import LONGEST_REQUEST
 from ops.loading.demo import city as demo_city
@@ -32,6 +34,7 @@ DUSK, SETS_AT_DUSK = "2026-12-31T15:50:00Z", 7
 """The moment for which the engine prepares costs. With the real clock, it would replace its
 searchers whenever the hour or the daylight changes. At dusk, the current hour alone has five sets.
 """
+IN_FLIGHT = ("saferoute_requests_in_flight", frozenset())
 WALK = {
     "from_lon": LON - 0.01,
     "from_lat": LAT,
@@ -328,12 +331,36 @@ def test_slow_searches_in_postgresql_leave_connections_to_other_calls(served, pr
     ):
         blocker.execute("lock table core.road_links")
         calls = [crowd.submit(client.post, api.rpc("safe_routes"), json=WALK) for _ in range(count)]
-        eventually(lambda: samples(api)["saferoute_requests_in_flight", frozenset()] == count)
+        eventually(lambda: samples(api)[IN_FLIGHT] == count)
         other = client.post(api.rpc("my_contacts"), headers=bearer(sub=str(uuid4())))
         nowhere = client.post(api.rpc("help_nearby"), json={"lon": 200, "lat": 0})
     assert nowhere.is_client_error, "a search for help does not wait for a turn"
     assert other.status_code == 200
     assert {call.result().status_code for call in calls} == {200}
+
+
+@pytest.mark.parametrize("by", ["engine", "postgresql"])
+@pytest.mark.usefixtures("served")
+def test_a_search_for_help_passes_a_full_queue_of_reads(primary, folder, by):
+    socket = str(folder / ("routing.sock" if by == "engine" else "none.sock"))
+    settings = {"SAFEROUTE_ROUTING_SOCKET": socket, "SAFEROUTE_DATABASE_CONNECTIONS": "7"}
+    room, her = 2 * LONGEST, bearer(sub=str(uuid4()))  # The pool has two connections.
+    with (
+        engine(primary, "walks", folder) if by == "engine" else nullcontext(),
+        serve([primary.port], "walks", primary.password, **settings) as api,
+        httpx.Client(timeout=30, limits=httpx.Limits(max_connections=None)) as client,
+        ThreadPoolExecutor(room + 3) as crowd,
+        psycopg.connect(primary.conninfo("walks")) as blocker,
+    ):
+        eventually(lambda: is_up(api) == (by == "engine"))
+        blocker.execute("lock table core.contacts")
+        read = partial(client.post, api.rpc("my_contacts"), headers=her)
+        next(as_completed([crowd.submit(read) for _ in range(room + 2)]))  # The last is refused.
+        found = crowd.submit(client.post, api.rpc("help_nearby"), json={"lon": LON, "lat": LAT})
+        eventually(lambda: found.done() or samples(api)[IN_FLIGHT] == room + 2)
+        blocker.rollback()
+        assert found.result().raise_for_status().json()["places"]
+        assert searches(api, by) == 1
 
 
 @pytest.mark.servers
