@@ -150,7 +150,7 @@ class RouteEngine:
         read = partial(self._servers.read, timeout=timeout, after=after, is_for_help=is_for_help)
         try:
             [[question]] = await read(plan, [arguments])
-            found = await self._search(function, question, timeout) if question else _UNKNOWN
+            found = await self._search(question, timeout, is_for_help) if question else _UNKNOWN
             if found == _UNKNOWN:
                 return None
             [[answer]] = await read(tell, [question, found.decode()])
@@ -158,8 +158,7 @@ class RouteEngine:
             return None
         return str(answer) if answer is not None else None
 
-    async def _search(self, function: str, question: str, timeout: float) -> bytes:
-        is_for_help = function in NEVER_SHED
+    async def _search(self, question: str, timeout: float, is_for_help: bool) -> bytes:
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(_HELP_WAIT if is_for_help else max(timeout, _LEAST_WAIT)):
                 return await self._ask(question.encode())
