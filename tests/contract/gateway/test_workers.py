@@ -1,32 +1,48 @@
-"""nginx's workers share the connections, so that none is full while another has room."""
+"""A call gets through although one of nginx's workers hangs, or has very many watchers."""
 
-import re
 import socket
 from contextlib import ExitStack
 
 import httpx
+import psutil
+import pytest
 
-from ops.servers.nginx import Gateway
+from ops.servers import nginx
 from tests.contract.gateway.conftest import Apis
 from tests.support.nginx import running_gateway
+from tests.support.ports import free_port
+from tests.support.waiting import PATIENCE_S, eventually
 
-ROOM = 200
-"""The connections that each worker can hold."""
-
-
-def with_little_room(gateway: Gateway) -> str:
-    return re.sub(r"worker_connections \d+", f"worker_connections {ROOM}", gateway.render())
+FILES = 256
+"""The open files of a worker. A watcher takes two."""
 
 
-def test_calls_get_through_beside_more_connections_than_one_worker_holds(started: Apis) -> None:
+@pytest.mark.parametrize("which", [0, 1])
+def test_new_connections_avoid_a_worker_that_hangs(started: Apis, which: int) -> None:
+    with running_gateway(api=started.ports, workers=2) as front:
+        # nginx starts its workers before the processes that look after its cache.
+        eventually(lambda: len(front.workers) > 2)
+        hung = psutil.Process(front.workers[which])
+        hung.suspend()
+        try:
+            eventually(lambda: hung.status() == psutil.STATUS_STOPPED)
+            for _ in range(10):
+                assert httpx.get(f"{front.url}/rpc/echo?words=x", timeout=PATIENCE_S).is_success
+        finally:
+            hung.resume()
+
+
+def test_watchers_leave_room_for_calls(started: Apis, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(nginx, "_MOST_FILES", FILES)
+    port = free_port()
     with (
-        running_gateway(api=started.ports, text=with_little_room, workers=2) as front,
+        socket.create_server(("127.0.0.1", port), backlog=FILES),
+        running_gateway(api=started.ports, live=[port], workers=1) as front,
         httpx.Client(base_url=front.url, headers={"connection": "close"}) as client,
-        ExitStack() as held,
+        ExitStack() as watchers,
     ):
-        for _ in range(ROOM + 20):
-            slow = held.enter_context(socket.create_connection(("127.0.0.1", front.gateway.port)))
-            # nginx can close an idle connection to make room, but not one with a request.
-            slow.sendall(b"GET / HTTP/1.1\r\n")
-            assert client.get("/.gateway/nothing").status_code == 404
-        assert client.get("/rpc/echo?words=x").status_code == 200
+        for _ in range(FILES // 2):
+            watcher = socket.create_connection(("127.0.0.1", front.gateway.port), PATIENCE_S)
+            watchers.enter_context(watcher).sendall(b"GET /live HTTP/1.1\r\nHost: a\r\n\r\n")
+            assert client.get("/rpc/echo?words=x").is_success
+        assert watcher.recv(12) == b"HTTP/1.1 429"
