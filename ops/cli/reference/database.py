@@ -80,6 +80,9 @@ trusted machine can claim any client address.
 While Redis is down, calls of the classes `sign_in`, `sign_up`, `codes` and `sessions` get 503
 (SR047). For the other classes each process counts on its own, so N processes admit up to N times as
 many calls.
+
+If Redis restarts and no replica takes over, the count of a limit whose window is at most two
+minutes may start again from zero. Hard limits and longer windows keep their counts.
 """
 _AMOUNTS = """
 select class, subject, amount, window_s || ' s', case when is_hard then 'hard' else '' end
