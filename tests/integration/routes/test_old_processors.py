@@ -50,6 +50,8 @@ def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(demo_db, pr
         "SAFEROUTE_ROUTING_SOCKET": str(tmp_path / "routing.sock"),
         "SAFEROUTE_ADMIN_PORT": str(free_port()),
     }
+    # If the host chooses OpenBLAS's kernels by hand, the emulated processor cannot run them.
+    environment.pop("OPENBLAS_CORETYPE", None)
     command = ["qemu-x86_64", "-cpu", "Westmere", sys.executable, "-m", "routing"]
     log = tmp_path / "log"
     with (
