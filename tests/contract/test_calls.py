@@ -8,7 +8,7 @@ import psycopg
 import pytest
 
 from tests.support.held import holding
-from tests.support.metrics import answered, samples
+from tests.support.metrics import answered, in_flight
 from tests.support.postgres import Primary
 from tests.support.serving import Api, bearer
 from tests.support.waiting import eventually
@@ -84,15 +84,14 @@ def test_unknown_function_names_do_not_become_metric_labels(api: Api, client: ht
 
 
 def test_calls_in_flight_are_counted(api: Api, client: httpx.Client, standby: Primary) -> None:
-    key: tuple[str, frozenset[tuple[str, str]]] = ("saferoute_requests_in_flight", frozenset())
     with ThreadPoolExecutor(3) as pool, holding(standby) as held:
         waiting = [
             pool.submit(client.get, "/rpc/wait_for_test", headers=bearer()) for _ in range(3)
         ]
-        eventually(lambda: samples(api)[key] == 3)
+        eventually(lambda: in_flight(api) == 3)
         held.release()
         assert [call.result().status_code for call in waiting] == [204] * 3
-    assert samples(api)[key] == 0
+    assert in_flight(api) == 0
 
 
 def test_failed_refused_and_slow_calls_are_logged(api: Api, client: httpx.Client) -> None:

@@ -13,7 +13,7 @@ import pytest
 
 from tests.support.answers import assert_error
 from tests.support.held import holding
-from tests.support.metrics import samples
+from tests.support.metrics import in_flight
 from tests.support.postgres import Primary
 from tests.support.serving import bearer, serve
 from tests.support.waiting import eventually
@@ -83,7 +83,7 @@ def test_a_flood_of_searches_for_help_leaves_connections_to_writes(primary: Prim
     ):
         blocker.execute("lock table core.cities")
         calls = [pool.submit(client.get, "/rpc/help_nearby?lon=1&lat=1") for _ in range(8)]
-        eventually(lambda: samples(api)["saferoute_requests_in_flight", frozenset()] == 8)
+        eventually(lambda: in_flight(api) == 8)
         assert client.post("/rpc/count_call", json={}).is_success
         assert not any(call.done() for call in calls)
 

@@ -1,6 +1,5 @@
 """Tests in-flight and new API requests while the primary or the standby is unavailable."""
 
-import re
 import time
 import uuid
 from collections.abc import Callable, Iterator
@@ -16,6 +15,7 @@ import pytest
 
 from ops.servers.postgres import Server, run
 from tests.support.answers import assert_error
+from tests.support.metrics import in_flight
 from tests.support.pair import Pair, serve_pair, set_standbys, waiting_for
 from tests.support.postgres import Primary
 from tests.support.serving import bearer
@@ -63,12 +63,7 @@ class Callers:
 
     def under_way(self, count: int) -> None:
         """Wait until the API has this many calls in flight."""
-        eventually(lambda: self._in_flight() == count)
-
-    def _in_flight(self) -> int:
-        shown = httpx.get(f"{self._pair.api.admin}/metrics").text
-        found = re.search(r"^saferoute_requests_in_flight (\d+)", shown, re.MULTILINE)
-        return int(found[1]) if found else 0
+        eventually(lambda: in_flight(self._pair.api) == count)
 
     def close(self) -> None:
         self._pool.shutdown(cancel_futures=True)

@@ -22,7 +22,7 @@ from api.rpc.route_engine import RouteEngine
 from common.graphs.limits import LONGEST_REQUEST
 from ops.loading.demo import city as demo_city
 from ops.loading.streets import command as osm
-from tests.support.metrics import samples
+from tests.support.metrics import in_flight, samples
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.route_engine import engine, metric
@@ -34,7 +34,6 @@ DUSK, SETS_AT_DUSK = "2026-12-31T15:50:00Z", 7
 """The moment for which the engine prepares costs. With the real clock, it would replace its
 searchers whenever the hour or the daylight changes. At dusk, the current hour alone has five sets.
 """
-IN_FLIGHT = ("saferoute_requests_in_flight", frozenset())
 WALK = {
     "from_lon": LON - 0.01,
     "from_lat": LAT,
@@ -331,7 +330,7 @@ def test_slow_searches_in_postgresql_leave_connections_to_other_calls(served, pr
     ):
         blocker.execute("lock table core.road_links")
         calls = [crowd.submit(client.post, api.rpc("safe_routes"), json=WALK) for _ in range(count)]
-        eventually(lambda: samples(api)[IN_FLIGHT] == count)
+        eventually(lambda: in_flight(api) == count)
         other = client.post(api.rpc("my_contacts"), headers=bearer(sub=str(uuid4())))
         nowhere = client.post(api.rpc("help_nearby"), json={"lon": 200, "lat": 0})
     assert nowhere.is_client_error, "a search for help does not wait for a turn"
@@ -357,7 +356,7 @@ def test_a_search_for_help_passes_a_full_queue_of_reads(primary, folder, by):
         read = partial(client.post, api.rpc("my_contacts"), headers=her)
         next(as_completed([crowd.submit(read) for _ in range(room + 2)]))  # The last is refused.
         found = crowd.submit(client.post, api.rpc("help_nearby"), json={"lon": LON, "lat": LAT})
-        eventually(lambda: found.done() or samples(api)[IN_FLIGHT] == room + 2)
+        eventually(lambda: found.done() or in_flight(api) == room + 2)
         blocker.rollback()
         assert found.result().raise_for_status().json()["places"]
         assert searches(api, by) == 1

@@ -18,3 +18,7 @@ def samples(api: Api) -> dict[tuple[str, frozenset[tuple[str, str]]], float]:
 def answered(api: Api, function: str, status: str) -> float:
     labels = frozenset({("function", function), ("status", status)})
     return samples(api).get(("saferoute_request_duration_seconds_count", labels), 0)
+
+
+def in_flight(api: Api) -> float:
+    return samples(api)["saferoute_requests_in_flight", frozenset()]
