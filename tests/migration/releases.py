@@ -46,6 +46,8 @@ RELEASES = {
     "from ops.loading.streets.command import load",
     "350fa0c": "from ops.database.schema.sources import install; "
     "from ops.loading.streets.command import load",
+    "a4834f4": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 NEEDS_RESTART = "9f1e343"

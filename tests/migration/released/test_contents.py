@@ -64,6 +64,13 @@ OPERATORS_OWN = {
         "core.rate_limits",
         "core.site",
     ),
+    "a4834f4.dump": (
+        "core.analytics_settings",
+        "core.clock",
+        "core.last_backup",
+        "core.rate_limits",
+        "core.site",
+    ),
 }
 """Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
 EARLIER_RULE = '(alert_positions,"Positions sent during an alert",,"until the alert ends",,f,f)'
