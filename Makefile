@@ -14,7 +14,7 @@ INSTALL := python deploy/local/install.py
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration clients docs lock units
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint generate drift check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration clients docs lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -99,6 +99,18 @@ lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pag
 migration: venv ## draft a migration for the changed tables in sql/ (NAME=add_a_thing; ANEW=1 redrafts the newest)
 	@$(BIN)/saferoute migrate new $(if $(NAME),"$(NAME)") $(if $(filter 1,$(ANEW)),--anew)
 
+# Each step reads what the steps before it have written.
+generate: venv ## rewrite every generated file, from a temporary database
+	@deploy/local/packages.sh test
+	$(BIN)/python -m ops.numbering
+	$(BIN)/python -m tests.generate
+	@$(MAKE) --no-print-directory clients units
+
+drift: ## check that the generated files and the hand-kept lists agree with the sources
+	@deploy/local/packages.sh test
+	@$(MAKE) -s venv
+	$(BIN)/pytest --tier=drift --quiet --tb=short
+
 clients: venv ## regenerate the clients' types from OpenAPI, and the console's copy of the TypeScript client
 	$(BIN)/python clients/python/generate.py
 	npm ci --no-audit --no-fund --loglevel error
@@ -121,9 +133,7 @@ $(DOCS)/.installed: requirements/docs.lock
 	@$(DOCS)/bin/$(INSTALL) -r $<
 	@touch $@
 
-check: ## run the linters, unit tests and SQL tests (about two minutes)
-	@deploy/local/packages.sh test
-	@$(MAKE) -s venv
+check: drift ## run `make drift`, the linters, unit tests and SQL tests (about three minutes)
 	@$(MAKE) --no-print-directory --jobs 2 lint quick-tests
 
 quick-tests:

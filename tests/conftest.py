@@ -77,7 +77,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--tier",
         choices=tiers.TIERS,
-        help="run the tests of `make test` (first), or the others (second: browser and rest)",
+        help="run the tests of `make drift` (drift), those of `make test` (first), "
+        "or those that `make test` leaves out (second: browser and rest)",
     )
     parser.addoption("--domain", choices=domains.DOMAINS, help="run the tests of one domain")
 

@@ -1,10 +1,12 @@
-"""A pytest plugin that divides the main suite into the tests of `make test`, and the others."""
+"""A pytest plugin that selects the tests of `make test`, the others, or those of `make drift`."""
 
 from collections import Counter
 from collections.abc import Generator
 from pathlib import Path
 
 import pytest
+
+from tests.migration.releases import PREVIOUS
 
 FIRST = {
     "unit and SQL tests": ("unit/", "sql/"),
@@ -63,29 +65,55 @@ SLOW = (
     "unit/web/test_browser_libraries.py",
 )
 """The tests in those folders that take too long for the first tier."""
-_PREFIXES = tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries)
-TIERS = ("first", "second", "browser", "rest")
-"""The second tier consists of the last two, which are parts of `.ci/run`."""
+DRIFT = (
+    "contract/clients/test_generated.py",
+    "contract/test_description.py::test_the_committed_openapi_file_is_up_to_date",
+    "contract/test_description.py::test_the_list_of_endpoints_is_up_to_date",
+    "integration/people/test_addresses.py::test_the_numbering_plans_in_sql_match",
+    "integration/project/test_reference.py",
+    "integration/project/test_table_ends.py",
+    "life_cycle/test_every_endpoint.py",
+    "manual/test_tables.py",
+    f"migration/released/test_contents.py::test_a_migrated_release_equals_a_new_installation[{PREVIOUS}]",
+    "sql/test_pgtap.py::test_pgtap[rules.sql]",
+    "sql/test_pgtap.py::test_pgtap[privacy/retention/schema_walk.sql]",
+    "sql/test_search_path.py",
+    "unit/operations/test_systemd.py::test_every_service_has_the_common_sandbox",
+    "unit/project/test_imports.py",
+    "unit/project/test_manual.py",
+    "unit/project/test_performance_page.py",
+    "unit/project/test_sql_domains.py",
+    "unit/project/test_tiers.py",
+)
+"""The tests of `make drift`, which compare generated files and hand-kept lists with the sources."""
+_PREFIXES = {
+    "first": tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries),
+    "drift": tuple(f"tests/{entry}" for entry in DRIFT),
+}
+TIERS = ("drift", "first", "second", "browser", "rest")
+"""The second tier consists of the last two. Each test of `drift` is also in another tier."""
 _left_out: set[str] = set()
 """The files that have tests outside the first tier."""
 
 
 def _tiers_of(item: pytest.Item) -> tuple[str, ...]:
-    if item.nodeid.startswith(_PREFIXES) and not item.nodeid.removeprefix("tests/").startswith(
-        SLOW
-    ):
-        return ("first",)
-    return "second", "browser" if {"browser", "page"} & set(item.fixturenames) else "rest"
+    drift = ("drift",) if item.nodeid.startswith(_PREFIXES["drift"]) else ()
+    is_slow = item.nodeid.removeprefix("tests/").startswith(SLOW)
+    if item.nodeid.startswith(_PREFIXES["first"]) and not is_slow:
+        return *drift, "first"
+    return *drift, "second", "browser" if {"browser", "page"} & set(item.fixturenames) else "rest"
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Spare the first tier the import of the other test files, which every worker would repeat."""
-    if config.getoption("tier") != "first" or not collection_path.match("test_*.py"):
+    """Spare a quick tier the import of the other test files, which every worker would repeat."""
+    tier = config.getoption("tier")
+    if tier not in _PREFIXES or not collection_path.match("test_*.py"):
         return None
     name = collection_path.relative_to(config.rootpath).as_posix()
-    if any(name.startswith(prefix.partition("::")[0]) for prefix in _PREFIXES):
+    if any(name.startswith(prefix.partition("::")[0]) for prefix in _PREFIXES[tier]):
         return None
-    _left_out.add(name)
+    if tier == "first":
+        _left_out.add(name)
     return True
 
 

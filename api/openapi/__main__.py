@@ -27,18 +27,26 @@ def text(answer: str, role: str) -> str:
     return orjson.dumps(found, option=orjson.OPT_INDENT_2).decode() + "\n"
 
 
+async def texts(
+    connection: asyncpg.Connection, file: Path = FILE, role: str = "authenticated"
+) -> dict[Path, str]:
+    """Return the text of `file`, and that of the list of endpoints if `file` is the manual's."""
+    found = {file: text(await connection.fetchval(QUERY, SCHEMA, role), role)}
+    if file == FILE:
+        found[ENDPOINTS] = await reference.page(connection)
+    return found
+
+
 async def _write(file: Path, role: str) -> None:
     known = settings()
     connection = await asyncpg.connect(
         **logins.direct(known, known.hosts[0]), timeout=CONNECT_TIMEOUT
     )
     try:
-        texts = {file: text(await connection.fetchval(QUERY, SCHEMA, role), role)}
-        if file == FILE:
-            texts[ENDPOINTS] = await reference.page(connection)
+        found = await texts(connection, file, role)
     finally:
         await connection.close()
-    for path, content in texts.items():
+    for path, content in found.items():
         path.write_text(content)
         print(path)
 

@@ -67,7 +67,7 @@ def test_a_cacheable_response_has_an_etag(client: httpx.Client) -> None:
 def test_the_committed_openapi_file_is_up_to_date(db: psycopg.Connection) -> None:
     row = db.execute(QUERY.replace("$1", "'api'").replace("$2", "'authenticated'")).fetchone()
     assert row is not None
-    assert FILE.read_text() == text(row[0], "authenticated"), "run `python -m api.openapi`"
+    assert FILE.read_text() == text(row[0], "authenticated"), "run `make generate`"
 
 
 async def test_the_list_of_endpoints_is_up_to_date(db: psycopg.Connection) -> None:
@@ -79,6 +79,6 @@ async def test_the_list_of_endpoints_is_up_to_date(db: psycopg.Connection) -> No
         page = await reference.page(connection)
     finally:
         await connection.close()
-    assert ENDPOINTS.read_text() == page, "run `python -m api.openapi`"
+    assert ENDPOINTS.read_text() == page, "run `make generate`"
     functions = db.execute("select proname from pg_proc where pronamespace = 'api'::regnamespace")
     assert [name for (name,) in functions if f"|`{name}(" not in page] == []

@@ -10,6 +10,7 @@ from ops.cli.reference import catalogue, table_pictures
 from ops.cli.reference.catalogue import DOMAINS, LINKS, Table
 from ops.shared.errors import OperatorError
 
+EDIT = "edit ops/cli/reference/domains.toml"
 NO_LINKS = {
     *("alias_id", "caller_id", "claim_id", "code_id", "commit_id", "entry_id", "geofence_id"),
     *("osm_way_id", "place_id", "provider_id", "reply_id", "running_id", "session_id"),
@@ -31,13 +32,13 @@ def test_every_table_is_in_a_described_domain(
         "and relkind in ('r', 'p') and not relispartition"
     )
     assert set(tables) == {name for (name,) in found}
-    assert {table.domain for table in tables.values()} == {domain.name for domain in DOMAINS}
+    assert {table.domain for table in tables.values()} == {each.name for each in DOMAINS}, EDIT
 
 
 def test_a_paragraph_explains_every_table_of_its_picture(tables: dict[str, Table]) -> None:
     for domain in DOMAINS:
-        assert {tables[name].domain for name in domain.drawn} == {domain.name}
-        assert set(domain.drawn) <= set(re.findall(r"`(\w+)`", domain.explanation))
+        assert {tables[name].domain for name in domain.drawn} == {domain.name}, EDIT
+        assert set(domain.drawn) <= set(re.findall(r"`(\w+)`", domain.explanation)), EDIT
 
 
 def test_every_id_has_its_link(tables: dict[str, Table]) -> None:
@@ -48,14 +49,14 @@ def test_every_id_has_its_link(tables: dict[str, Table]) -> None:
         if column.name.endswith(("_id", "_ids")) and column.name not in NO_LINKS
         if not column.targets and [each for each in table.columns if each.is_key] != [column]
     ]
-    assert not unlinked, "add them to the links in ops/cli/reference/domains.toml"
+    assert not unlinked, f"{EDIT}, and add them to its links"
 
 
 def test_every_listed_link_exists(tables: dict[str, Table]) -> None:
     columns = {f"{table.name}.{c.name}" for table in tables.values() for c in table.columns}
     columns |= {name.partition(".")[2] for name in columns}
-    assert set(LINKS) <= set(tables)
-    assert {name for names in LINKS.values() for name in names} <= columns
+    assert set(LINKS) <= set(tables), EDIT
+    assert {name for names in LINKS.values() for name in names} <= columns, EDIT
 
 
 def test_only_links_without_a_foreign_key_are_dashed(tables: dict[str, Table]) -> None:

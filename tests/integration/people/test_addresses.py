@@ -101,7 +101,7 @@ def test_the_numbering_plans_in_sql_match_the_phonenumbers_library(
     shared_db: psycopg.Connection,
 ) -> None:
     kept = numbering.FILE.read_text()
-    assert kept == numbering.renewed(kept), "run `python -m ops.numbering`"
+    assert kept == numbering.renewed(kept), "run `make generate`"
     codes = [str(code) for code in phonenumbers.COUNTRY_CODE_TO_REGION_CODE]
     assert in_sql(shared_db, "calling_code", [f"+{code}0000000000" for code in codes]) == codes
 

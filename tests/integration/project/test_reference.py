@@ -15,12 +15,13 @@ def test_generated_pages_are_up_to_date(db: psycopg.Connection) -> None:
         for page, text in pages(db, get_command(app))
         if not page.exists() or page.read_text() != text
     ]
-    assert not outdated, "run `saferoute reference`"
+    assert not outdated, "run `make generate`"
 
 
 def test_every_setting_has_a_description_and_a_section_in_the_reference() -> None:
-    assert all(field.description for field in Settings.model_fields.values())
-    assert "## More" not in environment.page()
+    bare = [name for name, field in Settings.model_fields.items() if not field.description]
+    assert not bare, "describe them in common/settings"
+    assert "## More" not in environment.page(), "edit ops/cli/reference/environment.py"
 
 
 def test_every_option_has_a_help_text() -> None:
@@ -30,7 +31,7 @@ def test_every_option_has_a_help_text() -> None:
         for each in command.params
         if not getattr(each, "help", None) and not getattr(each, "hidden", False)
     ]
-    assert not unexplained
+    assert not unexplained, "give these options a `help` in ops/cli"
 
 
 def test_the_page_of_commands_lists_every_option() -> None:

@@ -100,7 +100,7 @@ def test_every_service_has_the_common_sandbox() -> None:
     stale = [
         unit for unit in UNITS if unit.suffix == ".service" and sandbox not in unit.read_text()
     ]
-    assert not stale, "run `make units`"
+    assert not stale, "run `make generate`"
 
 
 def test_the_commands_of_the_units_exist() -> None:

@@ -78,7 +78,7 @@ def test_packages_import_only_what_they_may(graph: dict[str, set[str]]) -> None:
         for name in names
         if package_of(name) not in {package_of(module), *MAY_IMPORT[package_of(module)]}
     ]
-    assert not forbidden
+    assert not forbidden, "move the shared code to common, or edit MAY_IMPORT in this file"
 
 
 @pytest.mark.parametrize("package", LAYERS)
@@ -86,7 +86,8 @@ def test_no_import_points_upward(graph: dict[str, set[str]], package: str) -> No
     order = LAYERS[package].split()
     layer = {n: order.index(n.split(".")[1]) for n in graph if n.startswith(f"{package}.")}
     imported = {module: graph[module] & layer.keys() for module in layer}
-    assert not [(low, high) for low in layer for high in imported[low] if layer[high] > layer[low]]
+    upward = [(low, high) for low in layer for high in imported[low] if layer[high] > layer[low]]
+    assert not upward, "move the shared code down, or edit LAYERS in this file"
     # Within a layer, the folders must not form a cycle either.
     folder = {name: tuple(name.split(".")[:3]) for name in layer}
     folders = TopologicalSorter[tuple[str, ...]]()

@@ -49,7 +49,7 @@ def test_every_column_of_a_table_has_a_heading() -> None:
         for row in heading_row.findall(FENCED.sub("", page.read_text()))
         if not all(cell.strip() for cell in row.split("|"))
     ]
-    assert not found
+    assert not found, "give these columns a heading"
 
 
 def test_every_row_of_a_table_has_all_its_cells() -> None:
@@ -89,7 +89,7 @@ def test_pages_that_the_code_names_exist() -> None:
         for page in named.findall(file.read_text(errors="ignore"))
         if not (REPOSITORY / page).exists() and not (DOCS / f"{page.strip(chr(39))}.md").exists()
     }
-    assert not missing
+    assert not missing, "these files name a page that does not exist: edit them"
 
 
 def options(command: Any) -> set[str]:
@@ -130,7 +130,7 @@ def test_commands_in_the_manual_exist() -> None:
         for call in CALL.findall(re.sub(r"[\[\]]", "", line.strip()))
         if (problem := unknown_word(call.split()))
     }
-    assert not found
+    assert not found, "these pages name a command or option that does not exist: edit them"
 
 
 def test_settings_in_the_manual_exist() -> None:
@@ -142,7 +142,7 @@ def test_settings_in_the_manual_exist() -> None:
         for name in named.findall(page.read_text())
         if name not in known and not name.startswith("SAFEROUTE_TEST")
     }
-    assert not found
+    assert not found, "these pages name a setting that does not exist: edit them"
 
 
 def test_settings_in_the_manual_can_be_read_by_a_shell() -> None:
@@ -161,7 +161,7 @@ def test_make_targets_in_the_manual_exist() -> None:
         for target in re.findall(r"(?:^|[;&$] *|sudo )make ([a-z][a-z-]*)", line)
         if target not in known
     }
-    assert not found
+    assert not found, "these pages name a target that the Makefile lacks: edit them"
 
 
 @cache
@@ -173,7 +173,7 @@ def sources(folder: str, ending: str) -> str:
 def test_errors_in_the_manual_exist() -> None:
     known = set(re.findall(r"'(SR\d{3})'", sources("sql", "*.sql")))
     found = {name for page in MANUAL for name in re.findall(r"\bSR\d{3}\b", page.read_text())}
-    assert found <= known
+    assert found <= known, "edit the manual, or add the code to sql/schema/030_errors.sql"
 
 
 def test_database_objects_in_the_manual_exist() -> None:
@@ -188,7 +188,8 @@ def test_database_objects_in_the_manual_exist() -> None:
         for name in named.findall(line)
         if name not in known and name not in readers_own
     }
-    assert not {name for name in found if "_p2" not in name}, "partitions are named by their day"
+    missing = {name for name in found if "_p2" not in name}  # Partitions are named by their day.
+    assert not missing, "these pages name an object that sql/ lacks: edit them"
 
 
 def test_the_figures_in_the_readme_appear_on_the_performance_page() -> None:
@@ -196,7 +197,7 @@ def test_the_figures_in_the_readme_appear_on_the_performance_page() -> None:
     named = re.findall(r"\d[\d.,]* (?:ms|s|×)", figures)
     measured = (DOCS / "performance.md").read_text()
     assert named
-    assert not [figure for figure in named if figure not in measured]
+    assert not [figure for figure in named if figure not in measured], "run `make generate`"
 
 
 def test_alerting_rules_on_the_metrics_page_use_only_metrics_that_it_lists() -> None:
@@ -205,4 +206,4 @@ def test_alerting_rules_on_the_metrics_page_use_only_metrics_that_it_lists() -> 
     listed = set(re.findall(r"`(saferoute_\w+)[{`]", " ".join(names)))
     used = set(re.findall(r"\b(saferoute_[a-z]+_[a-z_]+)\b", page))
     ends = re.compile(r"_(bucket|count|sum)$")
-    assert {ends.sub("", name) for name in used} <= listed
+    assert {ends.sub("", name) for name in used} <= listed, "edit docs/reference/metrics.md"

@@ -7,7 +7,8 @@ from ops.cli.reference import performance
 
 
 def test_every_figure_of_the_page_is_recorded():
-    assert not [line for line in performance.page().splitlines() if performance.MISSING in line]
+    missing = [line for line in performance.page().splitlines() if performance.MISSING in line]
+    assert not missing, "run the benchmark, or edit bench/performance.toml"
 
 
 def test_the_page_shows_the_newest_result_that_a_benchmark_has_saved(tmp_path: Path) -> None:

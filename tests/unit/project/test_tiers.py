@@ -6,15 +6,16 @@ import shutil
 import subprocess
 
 from common.system.paths import REPOSITORY
-from tests.tiers import FIRST, SLOW
+from tests.tiers import DRIFT, FIRST, SLOW
 
 
-def test_the_first_tier_names_no_test_that_has_been_moved_or_renamed():
-    for entry in (entry for entries in (*FIRST.values(), SLOW) for entry in entries):
+def test_the_tiers_name_no_test_that_has_been_moved_or_renamed():
+    for entry in (entry for entries in (*FIRST.values(), SLOW, DRIFT) for entry in entries):
         name, _, test = entry.partition("::")
         path = REPOSITORY / "tests" / name
-        assert path.exists(), entry
-        assert not test or f"def {test.partition('[')[0]}" in path.read_text(), entry
+        remedy = f"edit {entry} in tests/tiers.py"
+        assert path.exists(), remedy
+        assert not test or f"def {test.partition('[')[0]}" in path.read_text(), remedy
 
 
 def run_ci(tmp_path):
@@ -22,7 +23,7 @@ def run_ci(tmp_path):
     (tmp_path / ".ci").mkdir()
     shutil.copy(REPOSITORY / ".ci/run", tmp_path / ".ci")
     (tmp_path / "Makefile").write_text(
-        "lint docs test-rest:\n\t@echo ran $@ $(TIER)\ntest:\n\t@echo ran $@; false\n"
+        "drift lint docs test-rest:\n\t@echo ran $@ $(TIER)\ntest:\n\t@echo ran $@; false\n"
     )
     (tmp_path / ".venv/bin").mkdir(parents=True)
     (tmp_path / ".venv/bin/pytest").write_text("#!/bin/sh\necho ran $2")
@@ -34,10 +35,12 @@ def run_ci(tmp_path):
 def test_ci_goes_on_after_a_failure_and_ends_with_the_result_of_each_part(tmp_path):
     done = run_ci(tmp_path)
     assert re.findall(r"ran (.*)", done.stdout) == [
-        "lint", "docs", "test", "test-rest --tier=browser", "test-rest --tier=rest", "core",
+        "drift", "lint", "docs", "test",
+        "test-rest --tier=browser", "test-rest --tier=rest", "core",
     ]  # fmt: skip
-    results = [line.split()[:2] for line in done.stdout.splitlines()[-4:]]
+    results = [line.split()[:2] for line in done.stdout.splitlines()[-5:]]
     assert dict(results) == {
-        "lint": "passed", "test": "FAILED", "browser": "passed", "rest": "passed",
+        "drift": "passed", "lint": "passed", "test": "FAILED",
+        "browser": "passed", "rest": "passed",
     }  # fmt: skip
     assert done.returncode == 1
