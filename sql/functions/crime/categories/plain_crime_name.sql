@@ -19,10 +19,12 @@ begin
     -- Split German compounds such as "Fahrraddiebstahl". The longest match wins, so "Selbstmord" stays whole.
     v_name := regexp_replace(
         v_name,
-        '((taschen|laden)?diebstahl|einbruch|koe?rperverletzung|(selbst)?mord(?=\M|versuch)|totschlag|totung|vergewaltigung'
+        '((taschen|laden)?diebstahl|einbruch|koe?rperverletzung|(selbst)?mord(?=\M|versuch)|totschlag|(selbst)?totung|vergewaltigung'
         '|(menschen)?raub(?=\M|ue?berf|delikt|mord|tat)|brandstiftung|sachbeschae?digung|betrug|fae?lschung|rauschgift'
-        '|betae?ubungsmittel|drogen|waffen|messer(?=angriff)|sexual(?=delikt|straftat))',
+        '|betae?ubungsmittel|drogen|waffen|messer(?=angriff)|sexual(?=delikt|straftat)|suizid)',
         ' \1 ', 'g');
+    -- Any kind of "Unfall" is an accident. The compound stays, because "Verkehrsunfall" also says "traffic".
+    v_name := regexp_replace(v_name, '(\wunfall)e?\M', '\1 unfall', 'g');
     -- Drop the count of convictions, so that "4th degree, 1st or 2nd offense" is not read as the first degree.
     v_name := regexp_replace(
         v_name, '\m(1st|2nd|first|second)([^[:alnum:]]+(2nd|3rd|second|third|subsequent|or|and))*[^[:alnum:]]+(offen[cs]e|off|conviction|violation|count|time)s?\M',

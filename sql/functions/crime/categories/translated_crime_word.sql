@@ -94,7 +94,22 @@ select '{
     "unterschlagung": "embezzlement", "veruntreuung": "embezzlement", "peculado": "embezzlement",
     "peculato": "embezzlement", "detournement": "embezzlement", "गबन": "embezzlement",
     "identidad": "identity", "identidade": "identity", "identite": "identity",
-    "hausfriedensbruch": "trespass", "despojo": "trespass"
+    "hausfriedensbruch": "trespass", "despojo": "trespass",
+    "suicidio": "suicide", "suicida": "suicide", "suicidaire": "suicide", "suicidal": "suicide", "suizid": "suicide",
+    "selbstmord": "suicide", "selbsttotung": "suicide", "आत्महत्या": "suicide", "खुदकुशी": "suicide",
+    "sobredosis": "overdose", "superdosagem": "overdose", "surdose": "overdose", "uberdosis": "overdose",
+    "ueberdosis": "overdose", "ओवरडोज": "overdose",
+    "extraviado": "lost", "extraviada": "lost", "perdido": "lost", "perdida": "lost", "perda": "lost", "perdu": "lost",
+    "perdue": "lost", "perte": "lost", "verlust": "lost", "verloren": "lost", "verlorene": "lost",
+    "verlorener": "lost", "खोया": "lost", "खोई": "lost", "खोए": "lost", "गुम": "lost",
+    "encontrado": "found", "encontrada": "found", "hallazgo": "found", "achado": "found", "achada": "found",
+    "trouve": "found", "trouvee": "found", "gefunden": "found", "gefundene": "found",
+    "recuperado": "recovered", "recuperada": "recovered", "recuperacion": "recovered", "recuperacao": "recovered",
+    "retrouve": "recovered", "retrouvee": "recovered", "wiederaufgefunden": "recovered",
+    "objeto": "property", "objet": "property", "gegenstand": "property", "gegenstande": "property",
+    "सामान": "property", "संपत्ति": "property", "वस्तु": "property",
+    "documento": "document", "dokument": "document", "dokumente": "document", "dokumenten": "document",
+    "ausweis": "document", "papier": "document", "दस्तावेज": "document"
 }'::jsonb ->> p_word
 $$;
 

@@ -17,10 +17,13 @@ with withdrawals as materialized (
             and core.publishers_id(o.source_id) = core.trim_field(s.fields[(p_load.columns ->> 'id')::integer])
         having count(*) = 1
     ) as k
-    where c.reason = 'time' and c.published_category = any(array(select core.non_crimes(array(
-        select distinct n.published_category from core.crime_candidates as n
-        where n.reason = 'time' and n.category = 'other'
-    ))))
+    where c.reason = 'time' and (
+        c.line_number in (select core.unfounded_rows(p_load))
+        or c.published_category = any(array(select core.non_crimes(array(
+            select distinct n.published_category from core.crime_candidates as n
+            where n.reason = 'time' and n.category = 'other'
+        ))))
+    )
 )
 
 update core.crime_candidates as c set reason = 'no crime', source_id = w.source_id, occurred_at = w.occurred_at
@@ -29,4 +32,5 @@ where w.line_number = c.line_number
 $$;
 
 comment on function core.mark_bare_withdrawals(core.crime_loads) is
-'Lets a row that has only an id and a name such as "Unfounded" withdraw its crime, if just one crime has that id.';
+'Lets a row that has only an id and a name or status such as "Unfounded" withdraw its crime, '
+'if just one crime has that id.';

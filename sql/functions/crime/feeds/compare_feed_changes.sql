@@ -36,7 +36,7 @@ begin
     perform set_config('datestyle', case when v_file.is_day_first then 'ISO, DMY' else 'ISO, MDY' end, true);
     perform core.parse_crimes(v_city, v_load, v_file, p_tolerates_bad_times => true);
     analyze core.crime_candidates;
-    perform core.mark_non_crimes();
+    perform core.mark_non_crimes(v_load);
     perform core.reject_known_placeholders(v_file.placeholders);
     -- A new mark of placeholders is judged by all rows.
     if core.placeholder_marks(v_load) <> '[]' then

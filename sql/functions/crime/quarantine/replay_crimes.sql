@@ -15,6 +15,8 @@ begin
         order by l.load_id
     loop
         perform core.read_rejects(v_load, p_reject_ids);
+        perform core.mark_non_crimes(v_load);
+        update core.crime_candidates as c set action = 'outdated' where c.reason = 'no crime';
         perform core.number_replayed_crimes();
         perform core.follow_replayed_corrections(v_load);
         update core.crime_rejects as r set
@@ -34,4 +36,4 @@ end
 $$;
 
 comment on function core.replay_crimes(bigint[]) is
-'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many of them are now stored. A row replaces an older version of its crime, and is discarded if the publisher has sent a newer one. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';
+'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many of them are now stored. A row replaces an older version of its crime, and is discarded if the publisher has sent a newer one, or if it is no crime. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';
