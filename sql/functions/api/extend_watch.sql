@@ -6,6 +6,6 @@ select core.extend_watch(core.require_user(), journey_id, expected_at, clock_tim
 $$;
 
 comment on function api.extend_watch(uuid, timestamptz) is
-'Change the expected time of arrival of a watched walk. null removes it.';
+'Change the expected time of arrival of a watched walk. null removes it if the watch has check-ins, and otherwise lets the server work it out from the route or the destination.';
 alter function api.extend_watch(uuid, timestamptz) owner to saferoute_api;
 grant execute on function api.extend_watch(uuid, timestamptz) to authenticated;

@@ -6,6 +6,8 @@ select
     (p_function, p_argument) not in (
         -- Null turns these checks off.
         ('watch_journey', 'silence_after'), ('watch_journey', 'deviation_m'), ('watch_journey', 'battery_floor'),
+        ('watch_journey', 'expected_at'), ('watch_journey', 'check_in_every'), ('watch_journey', 'still_after'),
+        ('watch_journey', 'route'),
         -- Null keeps a silent alert silent.
         ('raise_sos', 'silent')
     )

@@ -22,6 +22,13 @@ begin
     v_followed := core.follow_points(p_watch, v_points);
     v_watch := v_followed.watch;
     v_watch.heard_at := p_points[cardinality(p_points)].recorded_at;
+    if p_watch.located_at is null and v_watch.located_at is not null
+        and p_watch.is_deadline_estimated and p_watch.start_m is null and p_watch.state = 'active'
+    then
+        -- The walk began without a position, so this is the first to show how far she has to go.
+        v_watch.expected_at := core.estimated_deadline(v_watch, false, p_now);
+        v_watch := core.note_journey_event(v_watch, 'eta', null, 'estimate', null, p_now);
+    end if;
     if v_watch.located_at > p_watch.located_at and core.watch_stage(v_watch) = 'at_door' then
         -- She may be passing her door, which her next positions will show.
         v_watch.answer_by := greatest(v_watch.answer_by, least(p_now + interval '90 seconds', v_watch.state_since + interval '5 minutes'));

@@ -22,6 +22,7 @@ begin
         crossed_at = n.crossed_at,
         still_since = n.still_since,
         still_at = n.still_at,
+        shortest_stop = n.shortest_stop,
         battery_pct = n.battery_pct,
         is_battery_low = n.is_battery_low,
         next_look_at = n.next_look_at,

@@ -24,7 +24,7 @@ begin
     if v_problem is not null then
         perform core.fail('SR018', v_problem);
     end if;
-    if p_watch.expected_at is distinct from p_old.expected_at then
+    if p_watch.expected_at is distinct from p_old.expected_at or p_watch.starts_at > p_old.starts_at then
         perform core.check_expected_at(p_watch.expected_at, p_watch.starts_at, p_now);
     end if;
 end

@@ -9,6 +9,9 @@ begin
         p_watch.is_straying_known := true;
         p_watch.nearest_m := core.metres_apart(p_watch.last_position, st_transform(p_watch.destination_m, 4326));
     end if;
+    if p_watch.is_deadline_estimated and p_now < p_watch.starts_at then
+        p_watch.expected_at := p_watch.expected_at - (p_watch.starts_at - p_now);
+    end if;
     p_watch.starts_at := least(p_watch.starts_at, p_now);
     p_watch.checked_in_at := greatest(p_watch.checked_in_at, p_now);
     p_watch.excused_until := null;

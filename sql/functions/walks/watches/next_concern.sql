@@ -7,8 +7,8 @@ declare
     v_overdue constant timestamptz := core.arrival_due_at(p_watch);
     v_silence constant timestamptz := case
         -- If the phone has never sent a position, set no deadline for its silence, and rely on the expected arrival
-        -- time instead. If the watch has no expected arrival time, the deadline for silence still applies.
-        when p_watch.heard_at is null and p_watch.expected_at is not null then null
+        -- time instead. If the app has given no such time, it counts on positions, so the deadline for silence applies.
+        when p_watch.heard_at is null and p_watch.expected_at is not null and not p_watch.is_deadline_estimated then null
         -- Once the walker is at the destination, measure the phone's silence from when they got there, not from its
         -- last position. Indoors a phone still sends an occasional inaccurate position, which would otherwise postpone
         -- the question "Are you home?" for ever.
@@ -22,9 +22,11 @@ declare
     -- off but the check for leaving the route is on, the deadline is ten minutes, because a deviation cannot be
     -- detected without positions.
     v_unlocated timestamptz := greatest(v_located_at, v_known_at)
-        + coalesce(p_watch.silence_after, case when p_watch.deviation_m is not null and not p_watch.is_riding then interval '10 minutes' end);
+        + coalesce(p_watch.silence_after, case
+            when p_watch.deviation_m is not null and p_watch.route is not null and not p_watch.is_riding then interval '10 minutes'
+        end);
     -- Only a position can show that the walker has not moved. Without one, the concern is silence.
-    v_stopped timestamptz := greatest(p_watch.still_since, v_known_at) + p_watch.still_after;
+    v_stopped timestamptz := greatest(p_watch.still_since, v_known_at) + greatest(p_watch.still_after, p_watch.shortest_stop);
 begin
     if p_watch.is_riding or p_watch.still_since is null or p_watch.located_at < v_stopped then
         v_stopped := null;

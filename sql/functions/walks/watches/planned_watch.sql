@@ -14,10 +14,17 @@ begin
     v_watch.is_battery_low := false;
     v_watch.is_riding := false;
     v_watch.was_late := false;
+    v_watch.is_deadline_estimated := false;
+    v_watch.is_deviation_named := false;
+    v_watch.is_still_after_named := false;
+    v_watch.silence_after := interval '10 minutes';
+    v_watch.battery_floor := 15;
+    v_watch.grace := interval '5 minutes';
+    v_watch.tell_arrival := false;
     return v_watch;
 end
 $$;
 
 comment on function core.planned_watch(core.journeys, timestamptz) is
-'Returns a new watch for a walk, which has no settings or route yet, and is not stored.';
+'Returns a new watch for a walk, with the default settings. It has no route or deadline yet, and is not stored.';
 grant execute on function core.planned_watch(core.journeys, timestamptz) to saferoute_api;

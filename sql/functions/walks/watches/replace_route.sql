@@ -4,21 +4,19 @@ create or replace function core.replace_route(
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
-declare
-    v_watch core.watches;
 begin
     if p_route is null then
         perform core.fail('SR018', 'route is missing. Send a GeoJSON LineString or an encoded polyline.');
     end if;
-    v_watch := core.own_watch(p_user_id, p_journey_id);
+    perform core.own_watch(p_user_id, p_journey_id);
     return core.watch_journey(
-        p_user_id, p_journey_id, null, coalesce(p_expected_at, v_watch.expected_at), v_watch.check_in_every, v_watch.silence_after,
-        v_watch.grace, v_watch.battery_floor, p_route, case when v_watch.route is null then 100 else v_watch.deviation_m end,
-        p_now, v_watch.tell_arrival, v_watch.still_after, v_watch.stated_pace_mps
+        p_user_id, p_journey_id, null, p_expected_at, null, null, null, null, p_route, null, p_now, null,
+        p_omitted => array['check_in_every', 'silence_after', 'grace', 'battery_floor', 'deviation_m', 'still_after']
+            || case when p_expected_at is null then array['expected_at'] end
     );
 end
 $$;
 
 comment on function core.replace_route(uuid, uuid, text, timestamptz, timestamptz) is
-'Replaces the route of a running watch and, unless p_expected_at is null, its arrival time. Other settings stay unchanged.';
+'Replaces the route of a running watch and, unless p_expected_at is null, its arrival time. A deadline that the server chose follows the route.';
 grant execute on function core.replace_route(uuid, uuid, text, timestamptz, timestamptz) to saferoute_api;

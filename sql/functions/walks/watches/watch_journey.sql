@@ -12,7 +12,8 @@ create or replace function core.watch_journey(
     p_now timestamptz,
     p_tell_arrival boolean default false,
     p_still_after interval default null,
-    p_speed_mps float8 default null
+    p_speed_mps float8 default null,
+    p_omitted text[] default '{}'
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 as $$
@@ -45,27 +46,32 @@ begin
     if v_old.state = 'planned' then
         v_new.starts_at := coalesce(p_starts_at, v_old.starts_at);
     end if;
-    v_new.expected_at := p_expected_at;
-    v_new.check_in_every := p_check_in_every;
-    v_new.silence_after := p_silence_after;
-    v_new.still_after := p_still_after;
-    v_new.stated_pace_mps := p_speed_mps;
-    v_new.grace := p_grace;
-    v_new.battery_floor := p_battery_floor;
-    v_new.tell_arrival := coalesce(p_tell_arrival, false);
-    v_new := core.with_route(v_new, v_journey, p_route, p_deviation_m);
+    if 'check_in_every' <> all(p_omitted) then
+        v_new.check_in_every := p_check_in_every;
+    end if;
+    if 'silence_after' <> all(p_omitted) then
+        v_new.silence_after := p_silence_after;
+    end if;
+    if 'battery_floor' <> all(p_omitted) then
+        v_new.battery_floor := p_battery_floor;
+    end if;
+    if 'grace' <> all(p_omitted) then
+        v_new.grace := p_grace;
+    end if;
+    v_new.stated_pace_mps := coalesce(p_speed_mps, v_old.stated_pace_mps);
+    v_new.tell_arrival := coalesce(p_tell_arrival, v_old.tell_arrival);
+    if 'route' <> all(p_omitted) then
+        v_new := core.with_route(v_new, v_journey, p_route);
+    elsif v_old.last_seq = 0 then
+        v_new := core.with_route(v_new, v_journey, null);
+    end if;
+    v_new := core.with_route_checks(v_new, v_old.route is not null, p_deviation_m, p_still_after, p_omitted);
+    v_new := core.with_deadline(v_old, v_new, p_expected_at, 'expected_at' <> all(p_omitted), p_now);
     if v_old.last_seq > 0 and v_new::text is not distinct from v_old::text then
         return core.watch_summary(v_old);
     end if;
     perform core.check_watch_settings(v_old, v_new, p_now);
 
-    if v_old.is_riding or p_still_after is null then
-        v_new.still_since := null;
-        v_new.still_at := null;
-    end if;
-    if v_old.is_riding then
-        v_new.pace_mps := null;
-    end if;
     if v_old.last_seq > 0 then
         v_new := core.note_journey_event(
             v_new, case when v_new.expected_at is distinct from v_old.expected_at then 'eta' else 'settings' end,
@@ -86,13 +92,15 @@ begin
         expected_at, check_in_every, silence_after, still_after, grace,
         battery_floor, tell_arrival, deviation_m, route, route_m, destination_m,
         door_m, building_m, start_m, checkpoints_m, last_leg,
-        last_seq, told_eta, next_look_at, stated_pace_mps
+        last_seq, told_eta, next_look_at, stated_pace_mps, is_deadline_estimated,
+        is_deviation_named, is_still_after_named
     ) values (
         p_journey_id, p_user_id, v_new.state, v_new.reason, v_new.state_since, v_new.starts_at,
         v_new.expected_at, v_new.check_in_every, v_new.silence_after, v_new.still_after, v_new.grace,
         v_new.battery_floor, v_new.tell_arrival, v_new.deviation_m, v_new.route, v_new.route_m, v_new.destination_m,
         v_new.door_m, v_new.building_m, v_new.start_m, v_new.checkpoints_m, v_new.last_leg,
-        v_new.last_seq, v_new.told_eta, v_new.next_look_at, v_new.stated_pace_mps
+        v_new.last_seq, v_new.told_eta, v_new.next_look_at, v_new.stated_pace_mps, v_new.is_deadline_estimated,
+        v_new.is_deviation_named, v_new.is_still_after_named
     );
     return core.watch_summary(v_new);
 end
@@ -100,10 +108,12 @@ $$;
 
 comment on function core.watch_journey(
     uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval,
-    float8
+    float8, text[]
 ) is
-'Starts watching a walk, or changes the settings of its watch and ends a ride. Idempotent. Raises SR095 if the walk has ended.';
+'Starts watching a walk, or changes its watch. The arguments that p_omitted names are ignored, as are a null start, '
+'pace and p_tell_arrival. Those settings stay as they are, which for a new watch is as core.planned_watch sets them. '
+'Idempotent. Raises SR095 if the walk has ended.';
 grant execute on function core.watch_journey(
     uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval,
-    float8
+    float8, text[]
 ) to saferoute_api;

@@ -25,7 +25,7 @@ begin
             'heard_at', p_watch.heard_at,
             'grace', p_watch.grace,
             'route', st_asgeojson(p_watch.route, 6)::json,
-            'deviation_m', p_watch.deviation_m,
+            'deviation_m', case when p_watch.route is not null then p_watch.deviation_m end,
             'is_off_route', p_watch.strayed_at is not null or p_watch.is_straying_known,
             'battery_floor', p_watch.battery_floor,
             'battery_pct', p_watch.battery_pct,
@@ -55,6 +55,8 @@ begin
                 )
                 when num_nonnulls(p_watch.expected_at, p_watch.check_in_every, p_watch.silence_after) = 0
                     then 'Nobody would be told if your phone fell silent: the watch has no silence check and no deadline.'
+                when num_nonnulls(p_watch.expected_at, p_watch.check_in_every, p_watch.still_after) = 0
+                    then 'Nobody would be told as long as your phone keeps sending: the watch has no deadline.'
             end
         )
         from (

@@ -2,12 +2,14 @@ create or replace function core.with_expected_at(p_watch core.watches, p_expecte
 returns core.watches
 language plpgsql volatile parallel unsafe security invoker
 as $$
+declare
+    v_before constant timestamptz := p_watch.expected_at;
 begin
-    if p_expected_at is not distinct from p_watch.expected_at then
+    p_watch := core.with_deadline(p_watch, p_watch, p_expected_at, true, p_now);
+    if p_watch.expected_at is not distinct from v_before then
         return p_watch;
     end if;
-    perform core.check_expected_at(p_expected_at, p_watch.starts_at, p_now);
-    p_watch.expected_at := p_expected_at;
+    perform core.check_expected_at(p_watch.expected_at, p_watch.starts_at, p_now);
     -- A walker who answers "Are you home?" with a new arrival time is not home, so the watch continues.
     if p_watch.reason = 'at_destination' then
         p_watch.arriving_since := null;

@@ -1,6 +1,5 @@
-create or replace function core.with_route(
-    p_watch core.watches, p_journey core.journeys, p_route text, p_deviation_m real
-) returns core.watches
+create or replace function core.with_route(p_watch core.watches, p_journey core.journeys, p_route text)
+returns core.watches
 language plpgsql stable parallel safe security invoker
 as $$
 declare
@@ -23,12 +22,12 @@ begin
     if v_is_new_route then
         v_srid := core.metric_srid(coalesce(st_startpoint(v_route), v_origin, p_journey.destination, p_journey.origin));
         v_destination := coalesce(p_journey.destination, st_endpoint(v_route));
-        if p_watch.is_riding and v_route is null then
+        if p_watch.last_seq > 0 and v_route is null then
             v_destination := st_transform(p_watch.destination_m, 4326);
         elsif p_watch.last_seq > 0 and p_journey.destination is not null then
             -- If the new route ends somewhere else than the old one, its end becomes the destination.
             v_destination := case
-                when core.metres_apart(st_endpoint(v_route), p_journey.destination) <= 200 or v_route is null then p_journey.destination
+                when core.metres_apart(st_endpoint(v_route), p_journey.destination) <= 200 then p_journey.destination
                 when core.metres_apart(st_endpoint(v_route), st_endpoint(p_watch.route)) <= 200
                     then st_transform(p_watch.destination_m, 4326)
                 else st_endpoint(v_route)
@@ -57,21 +56,18 @@ begin
             or st_distance(st_collect(v_goals_m, p_watch.building_m), st_transform(p_watch.last_position, v_srid)) > 100 then
             p_watch.arriving_since := null;
         end if;
+        p_watch := core.without_deviation(p_watch);
     end if;
-    p_watch.is_riding := false;
-    p_watch.deviation_m := case when v_route is not null then p_deviation_m end;
-    -- Reset the record of the walker's deviation if the route is new. Also reset it if the check for deviations is
-    -- turned off, because nothing would then notice a return to the route.
-    if v_is_new_route or p_watch.deviation_m is null then
-        p_watch.off_route_since := null;
-        p_watch.off_route_points := 0;
-        p_watch.strayed_at := null;
-        p_watch.is_straying_known := false;
+    if p_watch.is_riding then
+        p_watch.is_riding := false;
+        p_watch.pace_mps := null;
+        p_watch.still_since := null;
+        p_watch.still_at := null;
     end if;
     return p_watch;
 end
 $$;
 
-comment on function core.with_route(core.watches, core.journeys, text, real) is
+comment on function core.with_route(core.watches, core.journeys, text) is
 'Returns the watch with its planned route set to p_route (GeoJSON, an encoded polyline, or null for none) and projected to metres, which ends a ride. The watch''s destination is that of the walk or, if the walk has none, the end of the route. A round trip also gets checkpoints along the route, which core.follow_arrival uses to tell its end from its start.';
-grant execute on function core.with_route(core.watches, core.journeys, text, real) to saferoute_api;
+grant execute on function core.with_route(core.watches, core.journeys, text) to saferoute_api;

@@ -61,6 +61,10 @@ create table if not exists core.watches (
     told text,
     skipped_look_at timestamptz,
     stated_pace_mps real,
+    is_deadline_estimated boolean not null default false,
+    is_deviation_named boolean not null default false,
+    is_still_after_named boolean not null default false,
+    shortest_stop interval,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -80,7 +84,7 @@ comment on column core.watches.check_in_every is 'How often the walker must chec
 comment on column core.watches.silence_after is 'How long the phone may go without sending a position before the walker is warned; null if this is not checked.';
 comment on column core.watches.grace is 'How long the walker has to respond before the state goes from late to overdue. They have the same time again before it goes from overdue to alarm.';
 comment on column core.watches.battery_floor is 'The battery level (per cent) below which the battery counts as low; null if it is not checked.';
-comment on column core.watches.deviation_m is 'How many metres the walker may stray from the route; null if there is no route or it is not checked.';
+comment on column core.watches.deviation_m is 'How many metres the walker may stray from the route; null if this is not checked. It rests while there is no route.';
 comment on column core.watches.route is 'The planned route, WGS 84.';
 comment on column core.watches.route_m is 'The planned route, projected to the UTM zone of its start, so that its coordinates are in metres.';
 comment on column core.watches.destination_m is 'The destination, in the same UTM coordinates as route_m; null if none was given.';
@@ -129,6 +133,10 @@ comment on column core.watches.note is 'The walker''s note, such as a number pla
 comment on column core.watches.kept_notes is 'The notes that were replaced or removed once she had been late. An alert still shows them, because somebody else may have held the phone.';
 comment on column core.watches.told is 'The message that contacts were sent when the watch ended, as core.told_at_end names it; null if there was none.';
 comment on column core.watches.skipped_look_at is 'The time of the regular check that the sweep leaves out (see core.may_skip_look); null if it leaves out none.';
+comment on column core.watches.is_deadline_estimated is 'Whether the server chose expected_at, and so moves it with the route, the start and her pace.';
+comment on column core.watches.is_deviation_named is 'Whether a call has set deviation_m, perhaps to null. A route then does not give it its default.';
+comment on column core.watches.is_still_after_named is 'Whether a call has set still_after, perhaps to null. A route then does not give it its default.';
+comment on column core.watches.shortest_stop is 'How long positions as coarse as her newest must stay in one place before they show a stop; null if it is accurate.';
 -- The watches of one sweep share their next_look_at. With deduplication, one old row that a scan cannot yet mark as
 -- dead would keep the entries of all the others, and each sweep would read their rows until the next vacuum.
 create index if not exists watches_due on core.watches (next_look_at) with (deduplicate_items = off)

@@ -29,7 +29,7 @@ begin
         tests.walker(), tests.walk_id(p_n), st_x(o), st_y(o), st_x(d), st_y(d), tests.at(0)
     ) from tests.town_point(0, 0) as o, tests.town_point(1000, 0) as d;
     perform core.watch_journey(
-        tests.walker(), tests.walk_id(p_n), tests.at(0), null, p_check_in, p_silence, '5 minutes', p_battery,
+        tests.walker(), tests.walk_id(p_n), tests.at(0), tests.at(120), p_check_in, p_silence, '5 minutes', p_battery,
         case when p_deviation_m is not null then st_asgeojson(st_makeline(tests.town_point(0, 0), tests.town_point(1000, 0))) end,
         p_deviation_m, tests.at(0)
     );

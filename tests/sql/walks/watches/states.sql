@@ -113,7 +113,8 @@ select is(pg_temp.state(2), 'alarm overdue', 'a walker who checked in but still 
 select is(pg_temp.watch(3, 20), 'planned', 'a watch that starts in 20 minutes is planned');
 select pg_temp.check_in(5, 3);
 select is(pg_temp.state(3), 'active check_in', 'a check-in starts a planned watch early');
-select core.extend_watch(tests.walker(), tests.walk_id(3), null, tests.at(6));
+-- Earlier releases have stored watches without any check.
+update core.watches set expected_at = null where journey_id = tests.walk_id(3);
 select pg_temp.sweep(300);
 select is(pg_temp.state(3), 'active check_in', 'without an expected arrival the walker is never late');
 select pg_temp.sweep(24 * 60 + 5.1);

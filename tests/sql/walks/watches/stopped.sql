@@ -24,7 +24,7 @@ select core.watch_journey(
 $$;
 
 select pg_temp.watch(1, null);
-select is(pg_temp.go(1, 0, 7, 38.9, 0), 'active started', 'by default, standing still is no concern');
+select is(pg_temp.go(1, 0, 7, 38.9, 0), 'active started', 'without still_after, standing still is no concern');
 delete from core.watches;
 select pg_temp.watch(2, '5 minutes');
 select is(pg_temp.go(2, 0, 8, 38.9, 0.5), 'active started', 'a slow walker has not stopped');

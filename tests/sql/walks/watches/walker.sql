@@ -21,7 +21,7 @@ select is(
     - array['state_since', 'starts_at', 'expected_at'],
     jsonb_build_object(
         'journey_id', tests.walk_id(), 'state', 'active', 'reason', 'started', 'eta', null, 'check_in_every', null,
-        'arrival_due_at', now() + interval '30 minutes', 'checked_in_at', null, 'next_check_in_at', null, 'silence_after', '00:10:00', 'still_after', null,
+        'arrival_due_at', now() + interval '30 minutes', 'checked_in_at', null, 'next_check_in_at', null, 'silence_after', '00:10:00', 'still_after', '00:05:00',
         'heard_at', null, 'grace', '00:05:00',
         'route', (select w.route::jsonb from way as w), 'deviation_m', 100, 'is_off_route', false, 'battery_floor', 15,
         'battery_pct', null, 'is_battery_low', false, 'alert_id', null, 'ended_at', null, 'located_at', null,
@@ -30,7 +30,7 @@ select is(
         'is_riding', false, 'note', null, 'to_lon', -77.02, 'to_lat', 38.91,
         'notice', 'Nobody would be told if something went wrong: no contact has accepted your invitation.'
     ),
-    'by default a watch monitors silence, deviation from the route and the battery'
+    'by default a watch monitors silence, stops, deviation from the route and the battery'
 );
 select is(pg_temp.published(), 't planned watched, t active started', 'watchers are notified');
 select is(
@@ -46,7 +46,7 @@ select is(
     (api.my_watch(tests.walk_id()) ->> 'next_check_in_at')::timestamptz, (api.my_watch(tests.walk_id()) ->> 'starts_at')::timestamptz
     + interval '20 minutes', 'an added setting takes effect'
 );
-select is(api.my_watch(tests.walk_id()) ->> 'route', null, 'a setting that is omitted from a later watch_journey call is removed');
+select is(api.my_watch(tests.walk_id()) -> 'route' ->> 'type', 'LineString', 'a setting that a later call omits stays');
 select is(json_array_length(api.my_watch(tests.walk_id()) -> 'events'), 3, 'changing the settings adds an event');
 select
     is(
