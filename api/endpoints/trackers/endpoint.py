@@ -57,6 +57,8 @@ _OVERLAND_SETTINGS = orjson.dumps(
         },
     }
 )
+# GPSLogger drops a fix that is worse than accuracy_before_logging. With 0 it sends its first fix,
+# which is often the network's. With any other limit, it can send the best fix of retry_time seconds.
 _GPSLOGGER_PROFILE = """\
 log_customurl_enabled=true
 log_customurl_method=POST
@@ -64,7 +66,9 @@ log_customurl_url={url}
 log_customurl_headers=Content-Type: application/x-www-form-urlencoded
 log_customurl_body=id={key}&lat=%LAT&lon=%LON&timestamp=%TIMESTAMP&accuracy=%ACC&speed_mps=%SPD&batt=%BATT
 time_before_logging=30
-accuracy_before_logging=0
+accuracy_before_logging=10000
+retry_get_best_possible_accuracy=true
+retry_time=15
 """
 _TEXT = (b"content-type", b"text/plain; charset=utf-8")
 

@@ -320,7 +320,9 @@ def test_the_set_up_links_lead_to_working_settings(walker, client):
 
     profile = client.get(here(links["gpslogger"].removeprefix("gpslogger://properties/"))).text
     gpslogger = dict(line.split("=", 1) for line in profile.splitlines())
-    assert gpslogger["accuracy_before_logging"] == "0", "or the app drops fixes worse than 40 m"
+    assert int(gpslogger["accuracy_before_logging"]) >= 5000, "or the app drops coarse fixes"
+    assert gpslogger["retry_get_best_possible_accuracy"] == "true", "or it sends its first fix"
+    assert 0 < int(gpslogger["retry_time"]) <= 30
     fix = walk[4]
     values = {"LAT": fix.lat, "LON": fix.lon, "TIMESTAMP": int(fix.at.timestamp())}
     body = re.sub(

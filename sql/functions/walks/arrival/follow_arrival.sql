@@ -11,6 +11,8 @@ declare
     -- Both circles are this much smaller around the door, whose place is known better.
     c_exact constant float8 := 20;
     v_accuracy_m constant float8 := coalesce(p_point.accuracy_m, 0);
+    -- The circles allow for the errors of good positions. A coarse one must not take her away from her door or start.
+    v_error_m constant float8 := greatest(v_accuracy_m, core.greatest_error(core.poor_accuracy(p_point.accuracy_m)));
     v_away_m float8 := least(st_distance(p_watch.destination_m, p_at_m), st_distance(p_watch.door_m, p_at_m) + c_exact);
     v_outside_m constant float8 := st_distance(p_watch.building_m, p_at_m);
     v_length_m float8;
@@ -30,7 +32,7 @@ begin
     -- that may positions drift out.
     if (v_outside_m = 0) is true and core.is_indoors(watch, p_at_m, p_point.accuracy_m) then
         v_away_m := 0;
-    elsif st_distance(watch.building_m, watch.stop_m) = 0 and v_moved_m - v_accuracy_m <= c_gone then
+    elsif st_distance(watch.building_m, watch.stop_m) = 0 and v_moved_m - v_error_m <= c_gone then
         v_away_m := least(v_away_m, c_door + greatest(v_outside_m, 1));
     end if;
     if watch.start_m is not null then
@@ -41,7 +43,7 @@ begin
             when st_distance(watch.start_m, watch.building_m) = 0 then 0
             else least(st_distance(watch.start_m, watch.destination_m), greatest(c_door + 1, coalesce(st_distance(watch.start_m, watch.door_m), 'infinity')))
         end;
-        if st_distance(watch.start_m, p_at_m) - v_accuracy_m
+        if st_distance(watch.start_m, p_at_m) - v_error_m
             > (case when v_length_m > c_door then least(100, v_length_m / 2) else 100 end)
         then
             watch.start_m := null;
@@ -59,7 +61,7 @@ begin
             where st_distance(c.geom, v_step) > v_reach_m;
         end if;
     end if;
-    if v_away_m - v_accuracy_m > c_gone then
+    if v_away_m - v_error_m > c_gone then
         watch.arriving_since := null;
         watch.stop_m := null;
         if watch.last_leg is not null and st_distance(watch.route_m, p_at_m) <= 50 and st_linelocatepoint(watch.route_m, p_at_m) > watch.last_leg then

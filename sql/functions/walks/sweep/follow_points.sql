@@ -10,6 +10,7 @@ declare
     v_at_m geometry;
     v_located_m geometry;
     v_away_m float8;
+    v_error_m float8;
     v_allowed_m float8 := p_watch.deviation_m;
     v_gap geometry;
     v_arrival record;
@@ -41,9 +42,10 @@ begin
                 end if;
             end if;
 
+            v_error_m := core.greatest_error(v_point.accuracy_m);
             if watch.is_riding then
                 -- A ride is off course by the distance that it has lost. One-way streets, bridges and ring roads cost some.
-                watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
+                watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + v_error_m);
                 v_away_m := st_distance(watch.destination_m, v_at_m) - watch.nearest_m;
                 -- Allow 1 km, or 10 % of her closest distance to the destination if that is more.
                 v_allowed_m := greatest(1000, watch.nearest_m / 10);
@@ -62,13 +64,13 @@ begin
                     v_away_m := case when core.is_indoors(watch, v_at_m, v_point.accuracy_m) then 0 end;
                 end if;
             end if;
-            if v_away_m - coalesce(v_point.accuracy_m, 0) > v_allowed_m then
+            if v_away_m - v_error_m > v_allowed_m then
                 watch.off_route_points := watch.off_route_points + 1;
                 watch.off_route_since := coalesce(watch.off_route_since, v_point.recorded_at);
                 if watch.is_straying_known then
                     -- Her "I'm OK" does not cover being taken further and further from her destination.
-                    watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
-                    watch.is_straying_known := st_distance(watch.destination_m, v_at_m) - coalesce(v_point.accuracy_m, 0) <= watch.nearest_m + 500;
+                    watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + v_error_m);
+                    watch.is_straying_known := st_distance(watch.destination_m, v_at_m) - v_error_m <= watch.nearest_m + 500;
                 end if;
                 if watch.off_route_points >= 3 and not watch.is_straying_known
                     and v_point.recorded_at >= watch.off_route_since + interval '30 seconds'
@@ -98,6 +100,12 @@ begin
             watch.still_since := v_point.recorded_at;
             watch.still_at := v_point.geom;
         end if;
+        -- Coarse positions show a stop only once she could have walked well out of that circle.
+        if v_point.accuracy_m > 25 then
+            watch.shortest_stop := make_interval(secs => 6 * v_point.accuracy_m / coalesce(watch.stated_pace_mps, core.walking_speed()));
+        elsif watch.shortest_stop is not null then
+            watch.shortest_stop := null;
+        end if;
         v_seconds := date_part('epoch', v_point.recorded_at - v_anchor_at);
         if v_quality = 'good' and coalesce(v_seconds >= 10, true) then
             if v_seconds <= 300 then
@@ -123,5 +131,5 @@ end
 $$;
 
 comment on function core.follow_points(core.watches, core.journey_points[]) is
-'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace, standing still and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. A ride is judged in the same way, by how much further it is from the destination than it has been. Returns the updated watch without storing it.';
+'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace, standing still and battery level. A position is off the route if its distance from the route exceeds deviation_m plus core.greatest_error. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. A ride is judged in the same way, by how much further it is from the destination than it has been. Returns the updated watch without storing it.';
 grant execute on function core.follow_points(core.watches, core.journey_points[]) to saferoute_api, saferoute_tasks;

@@ -16,7 +16,7 @@ begin
     v_watch := core.clear_concerns(v_watch, least(p_now, p_expected_at - interval '1 second'));
     v_point := core.last_position(p_user_id, p_journey_id);
     v_watch.is_riding := true;
-    v_watch.nearest_m := core.metres_apart(v_point.geom, st_transform(v_watch.destination_m, 4326)) + greatest(v_point.accuracy_m, 0);
+    v_watch.nearest_m := core.metres_apart(v_point.geom, st_transform(v_watch.destination_m, 4326)) + core.greatest_error(greatest(v_point.accuracy_m, 0));
     v_watch.off_route_since := null;
     v_watch.off_route_points := 0;
     v_watch.is_straying_known := false;

@@ -70,7 +70,7 @@ select tests.set_off(1000, tests.route(0, 0, 1000, 0));
 select tests.send(m, 0, 240, 150) from generate_series(1, 3) as m;
 select is(tests.sweep(3), 'active started', 'a position is not a deviation if its accuracy radius reaches the corridor around the route');
 select tests.send(m, 0, 720, 250) from generate_series(4, 6) as m;
-select is(tests.sweep(6), 'late deviation', 'a position that is off the route by more than its accuracy is a deviation');
+select is(tests.sweep(6), 'late deviation', 'a position that is off the route by more than twice its accuracy is a deviation');
 select tests.send(7, 0, 0, 1500);
 select is(tests.sweep(7), 'late deviation', 'a very inaccurate position does not clear a deviation');
 
@@ -80,7 +80,7 @@ from tests.town_point(0, 0) as p;
 select tests.send(1, 0), tests.send(2, 0, 350, 180), tests.send(3, 0, 900, -1);
 select is(tests.sweep(3), 'active started', 'the walker has not left an area while the accuracy radius of their position overlaps it');
 select tests.send(4, 0, 720, 250);
-select is(tests.sweep(4), 'late geofence', 'the walker has left an area if their position is outside it by more than its accuracy');
+select is(tests.sweep(4), 'late geofence', 'the walker has left an area if their position is outside it by more than twice its accuracy');
 
 select tests.set_off(1000), tests.send(1, 80);
 select tests.send(m, 80, 0, case when m % 2 = 0 then 3000 else -1 end) from generate_series(2, 21) as m;
