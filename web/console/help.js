@@ -43,11 +43,6 @@ let isPolling = false;
 let isEnding = false;
 /** The id of the last withdrawn SOS whose cancellation has reached the server. @type {unknown} */
 let cancelledId = null;
-/**
- * The pending `raise_sos` request that adds a position to the alert. A cancellation is sent only after this request has finished. If the
- * request reached the server after the cancellation, it would raise a new alert.
- */
-let followUp = Promise.resolve();
 /** Settles once the newest SOS is in the queue, from which it can then be withdrawn. @type {Promise<unknown>} */
 let queuing = Promise.resolve();
 
@@ -75,18 +70,18 @@ function openDialog() {
 }
 
 /**
- * Return the arguments of an SOS. During a silent alert every further call is silent too, or the server would end the silence.
+ * Return the arguments of an SOS.
  * @param {import("./position.js").Fix | null} fix
+ * @param {boolean} silent
  */
-function newCall(fix, silent = isHiding()) {
+function newCall(fix, silent) {
   const position = fix && { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy };
   const call = { alert_id: crypto.randomUUID(), raised_at: new Date(now()).toISOString(), journey_id: ownWalk()?.journey_id };
   return { ...call, ...position, time_zone: phoneTimeZone(), ...(silent && { silent }) };
 }
 
 /**
- * Add a position to an SOS that was sent without waiting for the GPS. If the server has already confirmed the SOS, this sends a second SOS
- * with the position, which the server merges into the same alert.
+ * Add a position to an SOS that was sent without waiting for the GPS. The server sends it to the contacts whose message lacked it.
  * @param {string} id
  * @param {import("./position.js").Fix | null} fix
  */
@@ -101,10 +96,8 @@ async function addPosition(id, fix) {
       lat: fix.lat,
       accuracy_m: fix.accuracy,
     });
-  } else if (["countdown", "active"].includes(alert.state)) {
-    followUp = rpc("raise_sos", newCall(fix))
-      .then(({ news }) => update(id, { news }))
-      .catch(() => undefined);
+  } else if (isOpen(alert)) {
+    await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
   }
 }
 
@@ -287,7 +280,6 @@ async function end(name) {
       await outbox.withdrawSos(alert_id, said_at);
       show({ alert_id, state: "withdrawn" });
     } else {
-      await followUp;
       show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false, needsSignIn: false });
       if (isOpen(alert)) {
         openDialog();

@@ -38,6 +38,8 @@ decided as materialized (
             when not c.has_notice
                 and core.is_notice_for(p_alert, c.contact_id, c.address, c.acknowledged_at, c.was_alerted) then 'notice'
             when not c.takes_news or p_alert.is_drill or c.news_failures >= 7 then null
+            when p_alert.ended_at is null and not p_alert.is_duress and c.known_news = p_alert.news
+                and c.last_left_at < core.located_at(p_alert.alert_id) then 'position'
             -- Nobody watches a page, and no tier is going to send its link.
             when core.alert_stage(p_alert) in ('acknowledged', 'duress_acknowledged', 'closed')
                 then core.unheard_words(p_alert, c.contact_id, c.words_told_until)
@@ -61,7 +63,7 @@ select
         when d.owed = 'notice' then 'end'
         when d.known_news < case when p_alert.is_duress then p_alert.news else p_alert.call_news end then 'call'
         when d.known_news = 0 then 'alarm'
-        when d.known_news < p_alert.news or w.tells_words then 'news'
+        when d.known_news < p_alert.news or w.tells_words or d.owed = 'position' then 'news'
         when d.told_tier > p_alert.tier_offset then 'repeat'
         else 'restart'
     end
@@ -73,6 +75,7 @@ cross join lateral (
             when w.tells_words then d.owed
             when d.owed = 'notice' then p_alert.notice
             when d.owed = 'news' and d.known_news > 0 and not p_alert.is_duress then 'updated'
+            when d.owed = 'position' then 'updated'
             else core.alert_kind(p_alert)
         end as kind,
         case d.owed when 'tier' then 0 when 'notice' then d.notice_failures else d.news_failures end as failures
@@ -82,7 +85,7 @@ $$;
 
 comment on function core.owed_deliveries(core.alerts) is
 'Decides what each address of each recipient is owed, by comparing the alert with what that address has had. It is '
-'owed at most one message: a tier or repeat, else the bad news that it lacks, else the alert''s notice, else the words '
-'that it has not heard of. After a final failure the message is owed again at not_before, with a pause that doubles. '
-'The function sets no search_path, so that PostgreSQL can inline it.';
+'owed at most one message: a tier or repeat, else the bad news that it lacks, else the alert''s notice, else '
+'her first position, else the words that it has not heard of. After a final failure the message is owed again '
+'at not_before, with a pause that doubles. The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.owed_deliveries(core.alerts) to saferoute_api, saferoute_tasks;

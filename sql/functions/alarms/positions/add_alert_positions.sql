@@ -21,4 +21,4 @@ $$;
 
 comment on function core.add_alert_positions(uuid, json, timestamptz) is
 'Adds positions, given as in core.record_points, to those of a walker''s open alerts that were raised before p_raised_before. It keeps the newest 100 valid ones, and does nothing if no alert is open. It never fails because of a point, and returns nothing, so that its caller answers alike whether or not an alert is open.';
-grant execute on function core.add_alert_positions(uuid, json, timestamptz) to saferoute_api, saferoute_ingest;
+grant execute on function core.add_alert_positions(uuid, json, timestamptz) to saferoute_api, saferoute_ingest, saferoute_tasks;

@@ -33,4 +33,4 @@ $$;
 comment on function core.judge_alert_points(json) is
 'Parses points for an alert, and gives each the reason why it is discarded, or null. The newest 100 valid ones are '
 'usable.';
-grant execute on function core.judge_alert_points(json) to saferoute_api, saferoute_ingest;
+grant execute on function core.judge_alert_points(json) to saferoute_api, saferoute_ingest, saferoute_tasks;

@@ -6,6 +6,7 @@ declare
     v_received constant integer := core.count_points(p_points);
 begin
     p_points := core.retimed_points(p_user_id, p_user_id, p_points, now(), null);
+    perform core.locate_alerts(p_user_id, p_points);
     perform core.add_alert_positions(p_user_id, p_points);
     return json_build_object('received', v_received, 'discarded', array(
         select json_build_object('index', p.nth - 1, 'reason', p.reason)

@@ -7,10 +7,7 @@ as $$
 declare
     v_is_call constant boolean := p_call.cause = 'sos';
     v_facts constant jsonb := core.alert_facts(p_call.user_id, p_call.journey_id);
-    -- A fast clock makes every press look fresh, but still gives their order.
-    v_is_overtaken constant boolean := (p_call.pressed_at > p_call.raised_at + interval '10 seconds') is true and exists (
-        select from core.alert_events as e where e.alert_id = p_alert.alert_id and (e.content ->> 'pressed_at')::timestamptz > p_call.pressed_at
-    );
+    v_is_overtaken constant boolean := v_is_call and core.is_overtaken_call(p_alert.alert_id, p_call, p_position_from);
     -- Compare the times at which the button was pressed, because SOS calls that were queued offline may arrive in any
     -- order.
     v_is_newest boolean := v_is_call and not v_is_overtaken and core.called_at(p_call) >= coalesce(p_alert.last_called_at, core.called_at(p_alert));
@@ -49,11 +46,7 @@ begin
         position_at = case when v_has_moved then p_call.position_at else a.position_at end,
         accuracy_m = case when v_has_moved then p_call.accuracy_m else a.accuracy_m end,
         message = case when v_is_newest then coalesce(p_call.message, a.message) else coalesce(a.message, p_call.message) end,
-        is_silent = p_call.is_silent or a.is_silent and (not v_is_newest or exists (
-            -- In any doubt about the order, her phone stays silent.
-            select from core.alert_events as e
-            where e.alert_id = a.alert_id and e.content -> 'silent' = 'true' and (e.content ->> 'pressed_at')::timestamptz >= p_call.pressed_at
-        )),
+        is_silent = a.is_silent or p_call.is_silent,
         last_called_at = greatest(a.last_called_at, core.called_at(a), case when v_is_call then core.called_at(p_call) end)
     where a.alert_id = p_alert.alert_id;
     return core.apply_alert_event(

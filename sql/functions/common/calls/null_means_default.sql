@@ -7,9 +7,7 @@ select
         -- Null turns these checks off.
         ('watch_journey', 'silence_after'), ('watch_journey', 'deviation_m'), ('watch_journey', 'battery_floor'),
         ('watch_journey', 'expected_at'), ('watch_journey', 'check_in_every'), ('watch_journey', 'still_after'),
-        ('watch_journey', 'route'),
-        -- Null keeps a silent alert silent.
-        ('raise_sos', 'silent')
+        ('watch_journey', 'route')
     )
     and exists (
         select from core.installed_files as f where f.path = format('functions/%s/%s.sql', p_schema, p_function)

@@ -25,6 +25,7 @@ begin
         when v_is_reopened then 'reopened'
         when v_known + cardinality(v_texts) = p_alert.news then 'wrote'
         when v_known < p_alert.news then 'alert_' || coalesce(p_alert.concern, p_alert.cause)
+        when p_delivery.kind = 'updated' and core.located_at(p_alert.alert_id) is not null then 'located'
         -- A watch's alarm only suspects that she needs help.
         when v_known is not null and p_told_tier > p_alert.tier_offset
             then case p_alert.cause when 'sos' then 'escalated' else 'escalated_concern' end

@@ -38,4 +38,4 @@ $$;
 
 comment on function core.read_points(json) is
 'Parses a JSON array of points, numbered from 1. A time that is not ISO 8601 with a zone becomes null, as do speed and battery outside their range. A negative accuracy becomes -1, and a battery below 1 is read as a fraction. A value that cannot be cast raises a data exception. It uses json_to_recordset, which takes 2 microseconds per point, whereas ->> for each key takes 10. The function sets no search_path, so that PostgreSQL can inline it.';
-grant execute on function core.read_points(json) to saferoute_api, saferoute_ingest;
+grant execute on function core.read_points(json) to saferoute_api, saferoute_ingest, saferoute_tasks;

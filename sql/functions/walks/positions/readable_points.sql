@@ -28,4 +28,4 @@ $$;
 
 comment on function core.readable_points(json) is
 'Returns the array with every point that core.read_points cannot cast replaced by an empty object, and the numbers (from 1) of those points. It needs one subtransaction per point, so use it only after the whole batch has failed.';
-grant execute on function core.readable_points(json) to saferoute_api, saferoute_ingest;
+grant execute on function core.readable_points(json) to saferoute_api, saferoute_ingest, saferoute_tasks;
