@@ -230,12 +230,15 @@ function keepPolling(poll, hasEnded) {
 }
 
 // Calls an API function with the link's token and the optional arguments `more`.
-function post(name, done, more) {
+function post(name, done, more, key) {
   var given = more || {};
   given.token = token;
   var headers = { "Content-Type": "application/json" };
   if (written) {
     headers["X-Consistency-Token"] = written;
+  }
+  if (key) {
+    headers["Idempotency-Key"] = key;
   }
   sendWithLink("POST", "rpc/" + name, headers, JSON.stringify(given), done);
 }
@@ -245,7 +248,8 @@ function call(name, done, more) {
   buttons().forEach(function (button) {
     button.disabled = true;
   });
-  post(name, done, more);
+  // A new key tells the server that this is a new tap, and not the repeat of an earlier one.
+  post(name, done, more, Date.now() + "-" + Math.random());
 }
 
 // Reload when the fragment changes. Opening another link in the same tab changes only the fragment, so the page would keep the old token.

@@ -193,7 +193,7 @@ class Endpoint:
     """The column names of a JSON list (see `api.catalogue.lists`)."""
     is_paged_list: bool
     needs_key: bool = False
-    """Whether only a key makes a repeat harmless, according to `core.endpoints`."""
+    """Whether a call without a key gets one, according to `core.endpoints`."""
     code_arguments: frozenset[str] = frozenset()
     """The arguments that carry a secret code, according to `core.endpoints`."""
     help_arguments: Mapping[str, str] | None = None

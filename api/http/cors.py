@@ -10,6 +10,7 @@ from starlette.middleware.cors import CORSMiddleware
 _METHODS = ("GET", "HEAD", "POST", "PATCH", "DELETE")
 _EXPOSED_HEADERS = (
     *("Content-Profile", "Content-Range", "Date", "ETag", "Idempotency-Replayed", "Location"),
+    "Repeat-Ignored",
     *("Error-Argument", "Preference-Applied", "Proxy-Status"),
     *("RateLimit", "RateLimit-Policy", "Retry-After", "WWW-Authenticate"),
     *("X-Consistency-Token", "X-Request-Id"),

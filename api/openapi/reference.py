@@ -64,7 +64,11 @@ class _Call:
 async def page(connection: asyncpg.Connection) -> str:
     """Return endpoints.md for the connection's database."""
     allowed = {role: described(await connection.fetchval(QUERY, SCHEMA, role)) for role in _ROLES}
-    endpoints = await connection.fetch("select * from core.endpoints order by endpoint")
+    endpoints = await connection.fetch(
+        "select e.*, r.topic is not null as has_repeat_rule "
+        "from core.endpoints as e left join core.repeat_rules as r using (endpoint) "
+        "order by endpoint"
+    )
     classes = await connection.fetch(
         "select class, description from core.endpoint_classes order by class"
     )
@@ -121,8 +125,8 @@ def _access_table(
     allowed: Mapping[str, list[Described]], endpoints: list[asyncpg.Record], calls: list[_Call]
 ) -> str:
     names = {role: {function.name for function in allowed[role]} for role in allowed}
-    with_key = {row["endpoint"] for row in endpoints if row["needs_key"]}
-    repeatable = {row["endpoint"] for row in endpoints if row["is_repeatable"]} - with_key
+    judged = {row["endpoint"] for row in endpoints if row["has_repeat_rule"]}
+    repeatable = {row["endpoint"] for row in endpoints if row["is_repeatable"]} - judged
     functions = set().union(*names.values())
     groups = {
         "functions that need no token": names["web_anon"],
@@ -130,7 +134,7 @@ def _access_table(
         "functions for operators": names["web_operator"] - names["authenticated"],
         "other paths that need a token": {call.name for call in calls if call.needs_token},
         "safe to repeat": repeatable & functions,
-        "safe to repeat only [with a key](http.md#sending-a-write-again)": with_key & functions,
+        "a repeat [undoes nothing newer](http.md#without-a-key)": judged & functions,
     }
     rows = ((use, ", ".join(f"`{name}`" for name in sorted(groups[use]))) for use in groups)
     return table(("use", "calls"), rows)

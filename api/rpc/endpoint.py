@@ -6,6 +6,7 @@ through five stages, each with its own module: `admit`, `read`, `plan`, `call` a
 
 import re
 from http.cookies import CookieError, SimpleCookie
+from uuid import uuid4
 
 import orjson
 from starlette.requests import Request
@@ -152,8 +153,9 @@ class Rpc:
         elif asked.shape.preferences.is_undone:
             call.is_undone = True
         else:
-            supplied = received.get(_GATEWAY_KEY) if endpoint.needs_key else None
-            call.key = _idempotency_key(received.get(KEY_HEADER, supplied))
+            call.key = _idempotency_key(received.get(KEY_HEADER))
+            if call.key is None and endpoint.needs_key:
+                call.key = _supplied_key(received.get(_GATEWAY_KEY))
         return call
 
     async def _run(self, exchange: Exchange, call: Call) -> Result:
@@ -202,6 +204,11 @@ def _idempotency_key(value: bytes | None) -> str | None:
     key = value.decode("latin-1")
     quoted = _QUOTED.fullmatch(key)
     return _ESCAPED.sub(r"\1", quoted[1]) if quoted else key
+
+
+def _supplied_key(gateway_key: bytes | None) -> str:
+    """Return the key of a call that has none. Its prefix tells `core.call_once` so."""
+    return f"supplied {gateway_key.decode('latin-1') if gateway_key else uuid4()}"
 
 
 def _headers_json(received: dict[bytes, bytes]) -> str:

@@ -234,7 +234,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "acknowledge_by_link": ref("ToldAlert"),
         "resolve_by_link": ref("ToldAlert"),
         "resume_by_link": ref("ToldAlert"),
-        "end_all_alerts": record(ended=WHOLE),
+        "end_all_alerts": with_more(record(ended=WHOLE), repeat_notice=TEXT),
         "record_alert_points": ref("AlertPoints"),
         "alert_by_link": ref("ToldAlert"),
         "alert_status": {"anyOf": [ref("AlertStatus"), ref("ToldAlert")]},

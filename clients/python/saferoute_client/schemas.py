@@ -1355,6 +1355,7 @@ class EndAllAlertsArguments(TypedDict):
 
 class EndAllAlertsAnswer(TypedDict):
     ended: int
+    repeat_notice: NotRequired[str]
 
 
 class EndJourneyArguments(TypedDict):

@@ -7,6 +7,6 @@ from core.end_alerts(core.require_user(), null, code, 'resolved', said_at) as e 
 $$;
 
 comment on function api.end_all_alerts(text, timestamptz) is
-'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open. Send the time of her tap as `said_at`, and an Idempotency-Key, or a late call ends a newer alert.';
+'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open. `said_at` is the time of your tap, and an alert with bad news since then stays open. So does one with bad news since an identical call, and `repeat_notice` then says how to end it.';
 alter function api.end_all_alerts(text, timestamptz) owner to saferoute_api;
 grant execute on function api.end_all_alerts(text, timestamptz) to authenticated;

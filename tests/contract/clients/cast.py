@@ -34,6 +34,7 @@ class Cast:
     def __init__(self, town: Town, user_id: str | None = None) -> None:
         self.town, self.user_id, self.id = town, user_id or new_id(), new_id()
         self.her, self.him = bearer(sub=self.user_id), bearer(sub=new_id())
+        self.operator = bearer("web_operator", sub=new_id())
 
     @property
     def token(self) -> str:

@@ -6,8 +6,8 @@ from typing import Any
 import httpx
 import pytest
 
-from tests.contract.clients.cast import TRIP, Cast
-from tests.contract.clients.repeats import BY_CONTACT, CASES
+from tests.contract.clients.cast import HERE, TRIP, Cast
+from tests.contract.clients.repeats import BY_CONTACT, CASES, NEEDS_ITS_KEY, WITHOUT_CASE
 from tests.contract.story import minutes_ago, new_id
 from tests.support.answers import assert_error
 from tests.support.http_server import serve_http
@@ -36,28 +36,57 @@ def new_key() -> dict[str, str]:
     return {"Idempotency-Key": new_id()}
 
 
-def test_every_repeatable_write_has_a_case(town: Town) -> None:
+def test_every_write_has_a_case_or_a_reason(town: Town) -> None:
     names = town.one("""
-        select array_agg(endpoint) from core.endpoints join pg_proc on proname = endpoint
-        where is_repeatable and provolatile = 'v' and pronamespace = 'api'::regnamespace
+        select array_agg(proname::text) from pg_proc
+        where provolatile = 'v' and pronamespace = 'api'::regnamespace
     """)
-    assert set(names) == CASES.keys()
+    assert set(names) == {*CASES, *" ".join(WITHOUT_CASE.values()).split()}, "edit repeats.py"
 
 
-@pytest.mark.parametrize("name", CASES)
-def test_a_late_duplicate_changes_nothing(cast: Cast, name: str) -> None:
+@pytest.mark.parametrize(
+    ("name", "has_key"),
+    [(n, key) for n in CASES for key in (True, False) if key or n not in NEEDS_ITS_KEY],
+)
+def test_a_late_duplicate_changes_nothing(cast: Cast, name: str, has_key: bool) -> None:
     steps = CASES[name](cast)
     given = next(steps)
-    headers = {} if "token" in given else cast.him if name in BY_CONTACT else cast.her
-    if cast.town.one("select needs_key from core.endpoints where endpoint = %s", name):
-        headers = headers | new_key()
+    others = dict.fromkeys(BY_CONTACT, cast.him) | {"decide_incidents": cast.operator}
+    headers = others.get(
+        name, {} if given.keys() & {"token", "endpoint_id"} == {"token"} else cast.her
+    )
+    headers = headers | (new_key() if has_key else {})
     first = cast.post(name, given, headers)
     assert first.is_success, first.text
     next(steps, None)
     before = her_rows(cast)
-    again = cast.post(name, given, headers)
-    assert again.is_success or again.json()["code"] == "SR003", again.text
-    assert her_rows(cast) == before
+    for _ in range(2):
+        again = cast.post(name, given, headers)
+        assert again.is_success or again.json()["code"] in ("SR003", "SR083"), again.text
+    after = her_rows(cast)
+    if not has_key:
+        # The ledger records that an answer was out of date.
+        del before["core.alert_events"], after["core.alert_events"]
+    assert after == before
+
+
+def test_an_overtaken_change_is_answered_with_the_present_state(cast: Cast) -> None:
+    place = {"place_id": cast.id, **HERE}
+    for name in ("Home", "Home", "Work"):
+        assert "repeat_notice" not in cast.call("save_place", **place, name=name)
+    again = cast.post("save_place", {**place, "name": "Home"}, cast.her)
+    assert (again.json()["name"], again.headers["Repeat-Ignored"]) == ("Work", "true")
+    assert "Idempotency-Key" in again.json()["repeat_notice"]
+    assert cast.post("save_place", {**place, "name": "Home"}, cast.her | new_key()).is_success
+    assert [each["name"] for each in cast.call("my_places")] == ["Home"]
+
+
+def test_a_late_repeat_does_not_bring_a_deleted_place_back(cast: Cast) -> None:
+    place = {"place_id": cast.id, "name": "Refuge", **HERE}
+    cast.call("save_place", **place)
+    cast.call("remove_place", place_id=cast.id)
+    cast.call("save_place", **place)
+    assert cast.call("my_places") == []
 
 
 def test_a_contacts_response_is_not_stored_and_ends_with_their_consent(cast: Cast) -> None:

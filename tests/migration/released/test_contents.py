@@ -35,6 +35,7 @@ RENEWED = {
     "core.plan_inputs",
     "core.plan_prices",
     "core.plan_quantities",
+    "core.repeat_rules",
     "core.reply_phrases",
     "core.time_zone_aliases",
     "core.user_data",

@@ -15,4 +15,4 @@ $$;
 
 comment on function core.alert_code_digest(bytea, text) is
 'Returns the digest that is stored for a cancel or duress code: salted SHA-256, iterated 10,000 times.';
-grant execute on function core.alert_code_digest(bytea, text) to saferoute_api;
+grant execute on function core.alert_code_digest(bytea, text) to saferoute_api, authenticator;

@@ -37,6 +37,7 @@ begin
         where core.uncovered_event(v_alert, p_alert_id, p_state, p_news, p_said_at) is null;
     end if;
     v_summary := core.alert_summary(v_told.alert_id, p_alert_id);
+    perform core.note_overtaken() where v_event = 'outdated' and v_summary ->> 'ended_at' is null;
     return case when v_summary ->> 'ended_at' is null or v_summary ->> 'state' in (p_state, 'lapsed') then v_summary else core.refuse('SR092') end;
 end
 $$;

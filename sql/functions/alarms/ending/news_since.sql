@@ -5,6 +5,7 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
+    p_said_at := coalesce(p_said_at, core.first_sent_at());
     -- Most all-clears have no time, and PostgreSQL would plan the query again for each of them.
     if p_said_at is null then
         return '{}';
@@ -36,5 +37,5 @@ $$;
 comment on function core.news_since(uuid, timestamptz, boolean, uuid[]) is
 'Returns who has added bad news to an alert since an all-clear was given at p_said_at: walker, watch or contact. '
 'An all-clear ends an alert only if nobody has. p_is_named says whether it names this alert, and p_ended_walks are the '
-'walks that it ends. A null time stands for now.';
+'walks that it ends. A null time stands for now, unless the call may be a repeat (core.first_sent_at).';
 grant execute on function core.news_since(uuid, timestamptz, boolean, uuid[]) to saferoute_api, saferoute_tasks;

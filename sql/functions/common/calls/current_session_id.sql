@@ -7,4 +7,4 @@ $$;
 
 comment on function core.current_session_id() is
 'Returns the session of the caller''s token, or null if the token names none.';
-grant execute on function core.current_session_id() to saferoute_api, saferoute_tasks;
+grant execute on function core.current_session_id() to saferoute_api, saferoute_tasks, authenticator;

@@ -8,7 +8,10 @@ delete from core.idempotency_keys as k
 using core.endpoints as e
 where k.caller_id = p_user_id and (k.subject_id = p_subject_id or strpos(k.body, p_subject_id::text) > 0)
     and e.endpoint = k.endpoint and e.class = 'sos';
-update core.idempotency_keys as k set digest = '', body = null, status = null, headers = null, subject_id = null
+update core.idempotency_keys as k set
+    -- Without a key of the caller's own, only the digest identifies the retry.
+    digest = case when k.idempotency_key like 'supplied %' then k.digest else '' end,
+    body = null, status = null, headers = null, subject_id = null
 where k.caller_id = p_user_id and (k.subject_id = p_subject_id or strpos(k.body, p_subject_id::text) > 0)
     and k.endpoint not in ('remove_journey', 'remove_place');
 $$;

@@ -29,6 +29,7 @@ begin
         where a.user_id = p_link.user_id and not a.is_drill and 'walker' = any(core.news_since(a.alert_id, p_as_of, false))
     ) then
         perform core.raise_hidden_alert(p_link.user_id, null) where v_code = 'duress';
+        perform core.note_overtaken();
         return null;
     elsif (v_warning ->> 'can_end')::boolean
         and (v_code = 'right' or v_code = 'duress' and exists (

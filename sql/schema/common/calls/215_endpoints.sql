@@ -25,8 +25,8 @@ comment on column core.endpoints.is_repeatable is 'Whether a function that write
 comment on column core.endpoints.code_arguments is 'The arguments that carry a secret code. A call that has one of them cannot be a dry run, and its response is not filtered or reshaped, because a rollback would undo the count of wrong codes.';
 comment on column core.endpoints.expired_token_grace is 'How long after its expiry a token is still accepted, unless its session has ended. The function then finds the claim is_expired.';
 comment on column core.endpoints.needs_key is
-'Whether a repeat can undo a later call, or count twice, unless it has an Idempotency-Key. '
-'If the caller sends none, the gateway supplies one for the platform''s own retries.';
+'Whether the call is recorded even if it has no Idempotency-Key. The API then supplies one, which makes the '
+'platform''s own retries harmless, and lets core.judge_repeat recognise the caller''s.';
 comment on column core.endpoints.replayed_by is
 'For a call by link, the function of schema api that takes its token and answers a repeat of its key. '
 'The first response is not stored, because an erasure could not find it, and a contact may have lost access since.';
