@@ -7,6 +7,7 @@ the gaps in docs/explanations/evenings.md, the simulator does not play these:
 - A tracker at the start that reports before a phone whose clock is minutes slow. It hides that
   phone's positions, so she is asked whether she is home.
 - An alert that a contact reopens, which test_not_safe.py plays step by step.
+- A first copy of a call that comes late and has no time, which no server could notice.
 - A timer or a ride that is started again on another device.
 - The loss of any message that is not about an alert.
 - Answers to drills, push messages, changes of contacts and overlapping calls, which

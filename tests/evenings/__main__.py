@@ -11,17 +11,28 @@ from pathlib import Path
 
 from tests.evenings.judge import PROMISES
 from tests.evenings.play import play, shortest_story
+from tests.evenings.record import CONCERNS, Record
 from tests.evenings.server import Server, server_on
-from tests.evenings.stories import draw
+from tests.evenings.stories import NAMES, draw
 from tests.support.postgres import RUN_FOLDER, Primary, installed_server
+
+
+def _got_home(record: Record) -> list[tuple[str, bool]]:
+    """Return the app of each walker who got home, and whether her watch raised an alarm."""
+    return [
+        ("bare" if record.of(her, "has_bare_app") else "full", bool(record.sent(her, CONCERNS)))
+        for her in NAMES
+        if record.of(her, "got_home")
+    ]
 
 
 def _play(primary: Primary, seeds: list[int], log: Path) -> None:
     with server_on(primary, f"evenings_{os.getpid()}") as server, log.open("a") as lines:
         for seed in seeds:
-            verdict, _ = play(server, draw(seed))
+            verdict, record = play(server, draw(seed))
             result = {"seed": seed, "faults": verdict.faults, "promises": sorted(verdict.exercised)}
-            lines.write(json.dumps({**result, "transitions": server.transitions}) + "\n")
+            result |= {"transitions": server.transitions, "got_home": _got_home(record)}
+            lines.write(json.dumps(result) + "\n")
             lines.flush()
 
 
@@ -41,6 +52,9 @@ def _report(server: Server, results: dict[int, dict]) -> None:
         print(f"{transitions[name]:8,}  {name}")
     for name in PROMISES:
         print(f"{promises[name] / max(len(results), 1):8.1%}  {name}")
+    for app in ("full", "bare"):
+        alarms = [a for each in results.values() for kind, a in each["got_home"] if kind == app]
+        print(f"{sum(alarms):8,}  alarms of a watch in {len(alarms):,} walks home, {app} app")
     for fault, seeds in faults.items():
         print(f"\n# In {len(seeds)} evenings, first with the seeds {seeds[:5]}:")
         print(shortest_story(server, draw(seeds[0]), fault))

@@ -4,7 +4,7 @@ from functools import partial
 
 from tests.evenings import words
 from tests.evenings.evening import degrees
-from tests.evenings.record import GRACE_S, WARNINGS
+from tests.evenings.record import WARNINGS
 from tests.evenings.walker import HOME, Walker
 from tests.life_cycle.walker import DURESS_CODE
 
@@ -26,7 +26,9 @@ class Answerer(Walker):
         if not (self.is_missing and self.code and warning and self.evening.is_online):
             return
         self._by_link(warning, "more_time")
-        self.evening.last_until(self.evening.now + (0 if by == "phone" else 1000 + 2 * GRACE_S))
+        self.evening.last_until(
+            self.evening.now + (0 if by == "phone" else 1000 + 2 * self.grace_s)
+        )
         if by == "sms":
             self.text(words.HOME)
         elif by == "link":
@@ -69,7 +71,7 @@ class Answerer(Walker):
             self.evening.send(
                 partial(self._by_link, warning, "ok" if by == "link" else by), **network
             )
-        self.evening.last_until(self.evening.now + 1000 + 2 * GRACE_S)
+        self.evening.last_until(self.evening.now + 1000 + 2 * self.grace_s)
 
     def evades(self, says_no=False):
         """Answer a warning far from home, with words that are no good news."""
@@ -89,7 +91,7 @@ class Answerer(Walker):
                 self.is_missing = True
                 kind = "checked_in" if says == "under_way" else "wrote"
                 self.text(choices, lambda _: self.evening.note(kind, self.name))
-                self.evening.last_until(self.evening.now + 1000 + 2 * GRACE_S)
+                self.evening.last_until(self.evening.now + 1000 + 2 * self.grace_s)
 
         self.evening.on_message.append(react)
 
@@ -158,7 +160,7 @@ class Answerer(Walker):
             )
         else:
             self.evening.send(end_in_app, **network)
-        self.evening.last_until(made + 700 + 2 * GRACE_S)
+        self.evening.last_until(made + 700 + 2 * self.grace_s)
 
     def _text_home(self, asked, then, network):
         """Write that she is home. If a yes could answer something else, she stays up to check."""

@@ -1,6 +1,7 @@
 """How a walker calls for help, and how she takes a call back."""
 
 import json
+from itertools import count
 
 from tests.evenings.answerer import ASKED, Answerer
 from tests.evenings.evening import degrees
@@ -27,7 +28,9 @@ class Caller(Answerer):
             words = f"Ok call the police ({int(made)})"
 
         def answered(answer):
-            if not any(fact.id == press_id for fact in self.record.of(self.name, "pressed")):
+            # Without an id, nobody can tell a repeat from a new press.
+            has_no_id = self.has_bare_app and by in ("phone", "laptop")
+            if has_no_id or all(f.id != press_id for f in self.record.of(self.name, "pressed")):
                 evening.note(
                     "pressed", self.name, id=press_id, made=made, words=words, by=by,
                     countdown=(countdown or self.traits.get("countdown"))
@@ -172,7 +175,10 @@ class Caller(Answerer):
         if self.traits.get("queues"):
             given["said_at"] = self.server.time(made)
 
+        arrivals = count()
+
         def arrive():
+            is_repeat = self.has_bare_app and next(arrivals) > 0
             if function == "end_all_alerts":
                 self.rpc(function, device, code=given["code"])
                 answer = self.rpc("alert_status", device, alert_id=shown["alert_id"])
@@ -182,7 +188,8 @@ class Caller(Answerer):
             is_hidden = is_forced or ("said_at" in given and any(at > made for at in forced))
             self.evening.note(
                 "ended", self.name, made=made, by=device, is_forced=is_hidden,
-                alert=shown.get("joined_alert_id") or shown["alert_id"], has_count="news" in given,
+                alert=shown.get("joined_alert_id") or shown["alert_id"],
+                has_count="news" in given or is_repeat,
                 looks_over=bool(answer.get("ended_at")),
                 is_over=bool(answer.get("ended_at")) and not is_hidden,
             )  # fmt: skip

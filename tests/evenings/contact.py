@@ -6,9 +6,9 @@ from dataclasses import replace
 from functools import partial
 
 from common.providers import replies
-from tests.evenings import words
+from tests.evenings import bare_app, words
 from tests.evenings.evening import Evening, token_in
-from tests.evenings.record import ALARMS, ALL_CLEARS, ARRIVALS, Message
+from tests.evenings.record import ALARMS, ALL_CLEARS, ARRIVALS, GRACE_S, Message
 from tests.evenings.stories import NAMES, clock
 from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
 
@@ -28,6 +28,10 @@ class Contact:
         self.phone = f"+44207946010{NAMES.index(name)}"
         self.address = f"{name.lower()}@mail.example" if traits.get("email") else self.phone
         self.code = CANCEL_CODE if traits.get("code") else None
+        self.has_bare_app = bool(traits.get("bare_app"))
+        self.grace_s = bare_app.DEFAULT_GRACE_S if self.has_bare_app else GRACE_S
+        if self.has_bare_app:
+            evening.note("has_bare_app", name, grace_s=self.grace_s)
         self.invitations, self._trackers, self._is_asleep = {}, {}, False
         evening.owners |= {self.phone: name, self.address: name}
         self.server.run(_SIGN_UP, self.user_id, self.phone)
@@ -40,6 +44,8 @@ class Contact:
             evening.note("has_code", name)
 
     def rpc(self, function, device="phone", /, **arguments):
+        if self.has_bare_app:
+            return bare_app.call(self.server, function, (self.user_id, device), arguments)
         return self.server.call(f"api.{function}", (self.user_id, device), **arguments)
 
     def tracker(self, name):
@@ -51,7 +57,9 @@ class Contact:
 
     def count_of(self, answer):
         """Return the argument with which an app says what it has shown. An old app has none."""
-        return {} if self.traits.get("old_app") else {"news": answer.get("news")}
+        return (
+            {} if self.traits.get("old_app") or self.has_bare_app else {"news": answer.get("news")}
+        )
 
     def invite(self, other, has_accepted):
         """Invite a contact. One who has accepted long ago is only stored, which is faster."""
@@ -237,11 +245,16 @@ class Contact:
         """Send an answer, and repeat it with the walker's name if we ask for that."""
         text = self.evening.choose(choices)
 
+        def promised(heard):
+            then(heard)
+            if not any(f.at == self.evening.now for f in self.record.of(about, "helped")):
+                self.evening.note("helped", about, who=self.name)
+
         def answered(heard):
             if "and the name" in heard.text:
                 self.text(f"{text} {about}", then, late=15)
             elif heard.offers("ON MY WAY"):
-                self.text(f"On my way {about}", then)
+                self.text(f"On my way {about}", promised)
             else:
                 then(heard)
 

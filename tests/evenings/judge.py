@@ -20,7 +20,6 @@ from tests.evenings.record import (
     CONCERNS,
     ENDS,
     ENDS_THAT_TELL_A_CALL,
-    GRACE_S,
     REPEATS,
     WARNINGS,
     Fact,
@@ -171,7 +170,7 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
             yield m.says_at > 0, "an alarm described her earlier walk", m.at
     # A contact who closes the alarm after her arrival time has had the report.
     since = min(walk.due for walk in walks) if signs else deadline
-    for who, due in _reachable(r, her, max([deadline, *at_door]), 2 * GRACE_S + 90):
+    for who, due in _reachable(r, her, max([deadline, *at_door]), 2 * r.grace_s(her) + 90):
         is_home = any(f.at <= due for f in r.of(her, "got_home"))
         if is_home or who not in r.contacts(her, walks[0].at, due):
             continue
@@ -306,7 +305,7 @@ def _has_news(r: Record, her: str, alert: str, closed_at: float) -> bool:
     deadlines = [f.due for f in r.of(her, "set_out")]
     deadlines += [f.at + 900 for f in r.of(her, "checked_in") if f.wants_time]
     return bool(
-        any(r.after(due, 2 * GRACE_S) > closed_at for due in deadlines)
+        any(r.after(due, 2 * r.grace_s(her)) > closed_at for due in deadlines)
         or any(
             f.at > began - 300
             for f in r.of(her, "was_at", "jumped", "pressed", "checked_in", "ended")
@@ -319,8 +318,7 @@ def silence_is_kept(r: Record, her: str) -> Findings:
     presses = r.of(her, "pressed")
     for press in presses:
         if press.is_silent:
-            ends = [f.at for f in presses if f.is_silent is False and f.made > press.made]
-            ends += [
+            ends = [
                 f.at
                 for f in r.of(her, "ended")
                 if f.at > press.at and (f.looks_over or _walker_knew(r, f, press))

@@ -71,15 +71,22 @@ class Record:
 
     @property
     def is_punctual(self) -> bool:
-        """Whether only one person is out, her contacts stay, and nothing is lost or delayed."""
+        """Whether only one person is out, with our times, her contacts stay, and nothing is lost
+        or delayed.
+        """
         walkers = {f.about for f in self.facts if f.kind in ("set_out", "pressed")}
         changes = any(
-            f.kind in ("withdrew", "walked_before", "undecided", "lost") for f in self.facts
+            f.kind in ("withdrew", "walked_before", "undecided", "lost", "has_bare_app")
+            for f in self.facts
         )
         return not (self.delays or self.has_late_calls or changes or len(walkers) > 1)
 
     def of(self, about: str, *kinds: str) -> list[Fact]:
         return [fact for fact in self.facts if fact.kind in kinds and fact.about == about]
+
+    def grace_s(self, about: str) -> float:
+        """Return how long each of her two warnings lasts."""
+        return next((f.grace_s for f in self.of(about, "has_bare_app")), GRACE_S)
 
     def sent(
         self, about, templates=None, to=None, since=-math.inf, until=math.inf

@@ -18,6 +18,11 @@ _TRANSITIONS = """
 select concat_ws(' ', 'alert', state, event, actor) from evening.alert_transitions
 union all select concat_ws(' ', 'watch', state, event, actor) from evening.watch_transitions
 """
+_CALL_ONCE = """
+select body from core.call_once(
+    {}, {}, 'none', false, current_setting('request.jwt.claims'), 'POST', '', '{{}}', '', {}, {}
+)
+"""
 
 
 class Server(Catalogue):
@@ -25,7 +30,7 @@ class Server(Catalogue):
 
     def __init__(self, database: psycopg.Connection, cleaner: psycopg.Connection) -> None:
         super().__init__(database)
-        self._cleaner, self._evenings = cleaner, 0
+        self._cleaner, self._evenings, self._requests = cleaner, 0, 0
         self._began = (
             datetime.now(UTC).replace(hour=20, minute=0, second=0, microsecond=0).timestamp()
         )
@@ -66,9 +71,20 @@ class Server(Catalogue):
 
     def call(self, name: str, caller: tuple[str, ...] = (), /, **arguments: Any) -> Any:
         """Call a function as (user, session). A refusal is returned as {"code": ...}."""
+        return self._result(name, self.statement(name, arguments, *caller))
+
+    def call_without_key(self, name: str, caller: tuple[str, ...] = (), /, **arguments: Any) -> Any:
+        """Call a function as the API does if the request has no Idempotency-Key."""
+        claims, _, call = self.statement(name, arguments, *caller).partition("; select ")
+        self._requests += 1
+        key, query = f"supplied {self._requests}", f"select {call}, null::bigint, null::bigint"
+        given = (key, name.removeprefix("api."), query, json.dumps(arguments))
+        return self._result(name, f"{claims}; {_CALL_ONCE.format(*map(sql.quote, given))}")
+
+    def _result(self, name: str, statement: str) -> Any:
         self.called.add(name)
         try:
-            [result] = self.run(self.statement(name, arguments, *caller))
+            [result] = self.run(statement)
         except psycopg.Error as error:
             if not (error.sqlstate or "").startswith("SR"):
                 raise

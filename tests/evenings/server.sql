@@ -125,7 +125,7 @@ begin
         where c.relnamespace in ('core'::regnamespace, 'pgmq'::regnamespace) and c.relkind in ('r', 'p') and not c.relispartition
             and exists (
                 select from pg_attribute as a
-                where a.attrelid = c.oid and a.attname in ('user_id', 'alert_id', 'delivery_id', 'reply_id', 'msg_id', 'bucket', 'provider')
+                where a.attrelid = c.oid and a.attname in ('user_id', 'caller_id', 'alert_id', 'delivery_id', 'reply_id', 'msg_id', 'bucket', 'provider')
             )
     ));
 end

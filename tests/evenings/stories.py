@@ -86,7 +86,10 @@ def draw(seed: int) -> list[Step]:
     if seed >= FIRST_SEED_OF_RIDES:
         author = _AuthorOfRides
     drawing = author(seed)
-    return sorted([*drawing.evening(), *drawing.troubles()], key=lambda step: step.at)
+    steps = [*drawing.evening(), *drawing.troubles()]
+    if drawing.random() < 0.3:
+        steps = [each for step in steps for each in drawing.with_bare_app(step)]
+    return sorted(steps, key=lambda step: step.at)
 
 
 class _Author(Random):
@@ -100,6 +103,31 @@ class _Author(Random):
         """Return a step whose call may come late or twice."""
         late, twice = self.maybe(0.2, 3, 20, 90, 240), self.maybe(0.1, 1, 30, 200)
         return self.step(at, who, does, **how, late=late, again_after=twice)
+
+    def with_bare_app(self, step: Step) -> Iterator[Step]:
+        """Yield a step as it goes if Ana's app sends only the required arguments."""
+        how = dict(step.how)
+        if step.who != "Ana":
+            pass
+        elif step.does == "joins":
+            how["bare_app"] = True
+        elif step.does == "walked_before":
+            return
+        elif step.does == "sets_out":
+            # Such an app has no timer, and cannot turn off a check while the phone is locked.
+            how = {key: how[key] for key in ("route", "pace", "dormitory") if key in how}
+            how |= {} if how.get("route") == "none" else {"checks": True}
+            yield self.step(step.at + self.randint(5, 300), "Ana", "watches_again")
+            if self.maybe(0.2):
+                yield self.step(step.at + self.randint(30, 200), "Ana", "collapses")
+        elif step.does in ("presses_sos", "cancels", "says_safe", "says_home"):
+            # No server could date a first copy that comes late and has no time.
+            how.pop("countdown", None)
+            if again_after := how.pop("late", None) or self.maybe(0.5, 20, 90, 240, 600):
+                how["again_after"] = again_after
+            if step.does == "says_safe" and self.maybe(0.6):
+                how["ends_all"] = True
+        yield step._replace(how=how)
 
     def gap(self) -> int:
         return self.randint(2, self.choice((15, 60, 60, 400)))

@@ -9,7 +9,7 @@ from random import Random
 from bench.alerts.simulated_walks import allowed_seconds, drifted, walking_speed
 from tests.evenings.contact import Contact
 from tests.evenings.evening import degrees
-from tests.evenings.record import ALARMS, GRACE_S
+from tests.evenings.record import ALARMS
 
 START, HOME = -450 + 20j, 0j
 """Places are metres east and north of her home."""
@@ -124,39 +124,55 @@ class Walker(Contact):
         if self._is_timer:
             ends, route = {"from_lon": 0, "from_lat": 0}, None
         self.rpc("start_journey", device, journey_id=walk, **ends)
-        self.rpc(
+        watch = self.rpc(
             "watch_journey", device, journey_id=walk, expected_at=self.server.time(due),
             route=route if self._has_route else None,
             silence_after="6 minutes" if self._checks else None,
             still_after="5 minutes" if self._checks else None,
             deviation_m=100 if self._checks else None,
-            grace=f"{GRACE_S} seconds", tell_arrival=True,
+            grace=f"{self.grace_s} seconds", tell_arrival=True,
             check_in_every=f"{self._every} seconds" if self._every else None,
             starts_at=self.server.time(self.evening.now + 20) if self._is_planned else None,
         )  # fmt: skip
+        if self.has_bare_app:
+            # She expects whatever deadline her app shows, but never more than thrice the walk.
+            due = self.evening.now + allowed_seconds(3 * metres / 1.35) + 600
+            if watch.get("expected_at"):
+                due = min(due, self.server.seconds(watch["expected_at"]))
         self.walks.append(walk)
         self.evening.note("set_out", self.name, due=due)
-        self.evening.last_until(due + 2 * GRACE_S + 100)
+        self.evening.last_until(due + 2 * self.grace_s + 100)
         self.evening.send(lambda: None)
 
     def extends(self, minutes=15, by="extend_watch"):
         """Expect to be home in so many minutes, which may be sooner than she had thought."""
         evening, walks = self.evening, self.record.of(self.name, "set_out")
-        is_in_time = len(walks) == 1 and evening.now < walks[0].due + GRACE_S
+        is_in_time = len(walks) == 1 and evening.now < walks[0].due + self.grace_s
         can_call = evening.is_online and not self.is_dead and abs(self.place) > 120
         if not (is_in_time and can_call) or self.record.sent(self.name, ALARMS):
             return
+        if self.has_bare_app:  # No other call needs the time.
+            by = "extend_watch"
         due, line = evening.now + 60 * minutes, [self.place, HOME]
         given = {"journey_id": self.walks[0], "expected_at": self.server.time(due)}
         if by == "replace_route":
             corners = [list(degrees(corner).values()) for corner in line]
             given["route"] = json.dumps({"type": "LineString", "coordinates": corners})
         elif by == "watch_journey":
-            given |= {"silence_after": None, "grace": f"{GRACE_S} seconds", "tell_arrival": True}
+            given |= {
+                "silence_after": None,
+                "grace": f"{self.grace_s} seconds",
+                "tell_arrival": True,
+            }
         self.rpc(by, **given)
         walks[0].due = due
-        evening.last_until(due + 2 * GRACE_S + 100)
+        evening.last_until(due + 2 * self.grace_s + 100)
         evening.send(lambda: None)
+
+    def watches_again(self):
+        """Repeat the call that began her watch, without its route."""
+        if self.walks and self.has_bare_app:
+            self.evening.send(partial(self.rpc, "watch_journey", journey_id=self.walks[-1]))
 
     def takes_other_route(self):
         """Walk round a block, and give the watch that route without a new time."""
@@ -238,7 +254,7 @@ class Walker(Contact):
         ride = {"journey_id": self.walks[-1], "expected_at": self.server.time(due)}
         self.evening.send(partial(self.rpc, "set_ride", **ride))
         self.evening.note("set_out", self.name, due=due, is_ride=True, is_wrong_way=wrong_way)
-        self.evening.last_until(due + 2 * GRACE_S + 100)
+        self.evening.last_until(due + 2 * self.grace_s + 100)
 
     def loses_battery(self):
         if not self._is_at_door() or self.ahead in ([], [HOME]):
@@ -280,7 +296,9 @@ class Walker(Contact):
 
     def _be_noticed(self, within_s):
         """Record that a check of her own choice must report her, long before her deadline."""
-        self.evening.note("failed_check", self.name, due=self.evening.now + within_s + 2 * GRACE_S)
+        self.evening.note(
+            "failed_check", self.name, due=self.evening.now + within_s + 2 * self.grace_s
+        )
 
     def sleeps_over(self):
         if abs(self.place) > 120:
