@@ -31,7 +31,7 @@ These calls plan a route, sign a walker up, watch her walk and raise an SOS.
 [`access_token`](auth.md#tokens), which the later calls send as `Authorization: Bearer TOKEN`. The
 app makes a UUID for each contact, journey and alert. A contact gets alerts only after
 [accepting the invitation](contacts.md#calls-of-the-contact). `accept_contact` takes the part of the
-invitation's link after `#`. A watch notices that she is late only if it has `expected_at`.
+invitation's link after `#`.
 
 {subjects}
 ## Access and repeats

@@ -124,6 +124,7 @@ COMPONENTS: dict[str, Schema] = {
                 best_for=NUMBER,
                 length_m=METRES,
                 duration_s=SECONDS,
+                allowed_s=about(SECONDS, "After this time, a watch counts her as late by default."),
                 exposure={"type": "number", "description": "Metres, weighted by risk."},
                 risk=nullable(SHARE),
                 length_diff_m=nullable(METRES),

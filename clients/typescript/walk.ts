@@ -28,7 +28,7 @@ export class Walk extends Tracked<Watch> {
     });
   }
 
-  /** Replace all the checks of the watch. */
+  /** Change the checks that are named, and keep the others. Null turns a check off. */
   watch(checks: Checks): Promise<void> {
     return this.queue("watch_journey", () => ({ ...checks, journey_id: this.id }));
   }

@@ -19,7 +19,17 @@ import { scene } from "./scene.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
 import { changeWalk, continueHere, onTracking, tracking } from "./tracking.js";
 import { fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
-import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
+import {
+  beginRide,
+  changeWatchBy,
+  dropRoute,
+  extendWalk,
+  minutesLeft,
+  moveDeadline,
+  replaceRoute,
+  setNote,
+  shareWalk,
+} from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { invitedNames, walkTitle, watchState } from "./watch-state.js";
 import { isOutdated, optionsVersion, PACES } from "./wishes.js";
@@ -213,10 +223,10 @@ async function reroute() {
     say(byId("way-trouble"), t("position_refused"));
     return;
   }
-  const { features } = await findWalks(here, to);
+  const { features, walking_speed_mps } = await findWalks(here, to);
   // Pick the new route with the same risk aversion (shortest, balanced or safest) as the route that the walker chose before.
   const aversion = walk.route?.aversions.at(-1);
-  await replaceRoute(features.find(({ properties }) => properties.aversions.includes(aversion)) ?? features.at(-1), to);
+  await replaceRoute(features.find(({ properties }) => properties.aversions.includes(aversion)) ?? features.at(-1), to, walking_speed_mps);
   proposeDestination(null);
 }
 
@@ -238,11 +248,11 @@ const changeTime = () => askForTime({ title: t("timer_title"), label: t("done"),
 /** Go on on foot after a ride: along a new route if one can be found, and otherwise by a time that she sets. */
 async function endRide() {
   if (tracking.walk?.to && lastFix()) {
-    // Ignore a failed search, which is normal outside the imported cities. If the connection is down, `changeChecks` throws below.
+    // Ignore a failed search, which is normal outside the imported cities. If the connection is down, `dropRoute` throws below.
     await reroute().catch(() => null);
   }
   if (tracking.watch?.is_riding) {
-    await changeChecks({ line: [], route: undefined });
+    await dropRoute();
     await changeTime();
   }
 }
@@ -300,7 +310,7 @@ export function beginNavigation() {
   onPress("way-watch-by", async () => {
     const watchBy = await chooseWatch("change", tracking.walk?.watchBy);
     if (watchBy) {
-      await changeChecks({ watchBy });
+      await changeWatchBy(watchBy);
     }
   });
   byId("way-more").onclick = () => expand(byId("way-options").hidden);

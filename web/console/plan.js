@@ -279,8 +279,7 @@ async function startOnRoute() {
     feature: answer.features[chosen],
     from: origin,
     to: chosenEnd(),
-    minutes: plannedMinutes(),
-    hasOwnTime: ownMinutes !== null,
+    minutes: ownMinutes,
   };
   const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch("start")));
   if (watchBy) {

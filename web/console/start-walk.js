@@ -13,7 +13,8 @@ import { outbox } from "./outbox.js";
 import { preference } from "./preferences.js";
 import { person } from "./session.js";
 import { findWalkElsewhere, takeUp, tracking } from "./tracking.js";
-import { checksOf, inMinutes } from "./watch-changes.js";
+import { inMinutes, WITHOUT_POSITIONS } from "./watch-changes.js";
+import { wishes } from "./wishes.js";
 import { t } from "./words.js";
 
 /** The server takes this start to mean that the position is unknown. */
@@ -71,15 +72,14 @@ async function setUpWatch(journey_id, calls) {
  * @param {object} plan
  * @param {{lon: number, lat: number} | null} plan.from
  * @param {import("./tracking.js").Place | null} plan.to
- * @param {number} plan.minutes The time until she is asked whether she has arrived.
- * @param {boolean} [plan.hasOwnTime]
+ * @param {number | null} plan.minutes The time until she is asked whether she has arrived. With null, the server chooses it.
  * @param {any} [plan.feature] The chosen route: a GeoJSON feature from the response of `safe_routes`.
  * @param {import("./tracking.js").WatchBy} [plan.watchBy]
  * @param {string} [plan.checkInEvery]
  * @param {boolean} [plan.isRide]
  * @param {string} [plan.note]
  */
-export async function startWalk({ from, to, minutes, hasOwnTime, feature, watchBy = "time", checkInEvery, isRide, note }) {
+export async function startWalk({ from, to, minutes, feature, watchBy = "time", checkInEvery, isRide, note }) {
   // Another tab or device may have started a walk while she was filling in the form.
   if (!(await endEarlierWalks())) {
     return;
@@ -92,16 +92,24 @@ export async function startWalk({ from, to, minutes, hasOwnTime, feature, watchB
     line: feature?.geometry.coordinates ?? [],
     route: feature?.properties,
     watchBy,
-    hasOwnTime,
     startedAt: now(),
   };
   const { lon, lat } = from ?? NOWHERE;
   await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
-  const expected_at = inMinutes(minutes);
+  const expected_at = minutes === null ? undefined : inMinutes(minutes);
+  const checks = {
+    expected_at,
+    route: feature?.geometry,
+    walking_speed_mps: wishes().walking_speed_mps,
+    tell_arrival: preference("tellArrival"),
+    ...(watchBy === "time" && WITHOUT_POSITIONS),
+  };
   /** @type {[import("./client.js").Name, object][]} */
-  const calls = [
-    ["watch_journey", { expected_at, check_in_every: checkInEvery || null, tell_arrival: preference("tellArrival"), ...checksOf(walk) }],
-  ];
+  const calls = [["watch_journey", checks]];
+  // In the first call, check-ins would take the place of the server's deadline.
+  if (checkInEvery) {
+    calls.push(["watch_journey", { check_in_every: checkInEvery }]);
+  }
   if (isRide) {
     calls.push(["set_ride", { expected_at }]);
   }

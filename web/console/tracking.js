@@ -30,7 +30,6 @@ import { isOutdated, walkOf } from "./watched-walk.js";
  * @property {boolean} [wasHere] Whether another device has taken the walk over from this page.
  * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
- * @property {boolean} [hasOwnTime] Whether she has chosen the deadline, which a new route then keeps.
  * @property {number} [startedAt] When she tapped Start, if she did so on this device.
  * @property {string} [link]
  * @property {boolean} [linkShowsRoute]

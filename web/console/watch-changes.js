@@ -7,18 +7,18 @@ import { deadline } from "./deadline.js";
 import { outbox } from "./outbox.js";
 import { personalLink } from "./own-account.js";
 import { changeWalk, changeWatch, refreshWatch, tracking } from "./tracking.js";
-import { wishes } from "./wishes.js";
 
 const MINUTE_MS = 60000;
-/** The arrival deadline is the expected duration times SPARE_FACTOR, plus SPARE_MINUTES, because people stop and wait at traffic lights. */
-const SPARE_FACTOR = 1.25;
-const SPARE_MINUTES = 5;
 const EXTENSION_MINUTES = 10;
 /** The server accepts deadlines of up to 24 hours. */
 export const MOST_MINUTES = 1440;
+/** A locked phone sends no positions, so a walk that is watched by its arrival time has these checks turned off. */
+export const WITHOUT_POSITIONS = { silence_after: null, deviation_m: null, still_after: null };
+/** A check that has been turned off needs a value to come on again. */
+const WITH_POSITIONS = { silence_after: "10 minutes", deviation_m: 100, still_after: "5 minutes" };
 
-/** Return after how many minutes a walker on this route counts as late. @param {any} feature */
-export const minutesAllowed = (feature) => (feature.properties.duration_s / 60) * SPARE_FACTOR + SPARE_MINUTES;
+/** Return after how many minutes the server would count a walker on this route as late. @param {any} feature */
+export const minutesAllowed = (feature) => feature.properties.allowed_s / 60;
 
 /** @param {number} minutes */
 export const inMinutes = (minutes) => new Date(now() + minutes * MINUTE_MS).toISOString();
@@ -29,27 +29,13 @@ export function minutesLeft(watch = tracking.watch) {
   return Math.max(0, (Date.parse(at) - now()) / MINUTE_MS || 0);
 }
 
-/** @param {number[][]} coordinates */
-const lineString = (coordinates) => JSON.stringify({ type: "LineString", coordinates });
-
-/**
- * Return the route and check settings for `watch_journey`. If the walker chose to be watched by arrival time only, the checks for leaving
- * the route, for standing still and for missing positions are turned off, so that the phone can be locked.
- * @param {import("./tracking.js").Walk} walk
- */
-export const checksOf = ({ watchBy, line }) => ({
-  route: line.length ? lineString(line) : null,
-  walking_speed_mps: wishes().walking_speed_mps,
-  ...(watchBy === "time" ? { silence_after: null, deviation_m: null } : { still_after: "5 minutes" }),
-});
-
 export const checkIn = () => changeWatch("check_in");
 
 /** Fetch the watch, because another device may have changed it since the last poll. */
 const currentWatch = () => rpc("my_watch", { journey_id: tracking.walk?.journey_id });
 
 /** Send a new deadline, or queue it if the server does not answer. @param {number} minutes From now. */
-async function sendDeadline(minutes) {
+export async function moveDeadline(minutes) {
   const given = { journey_id: tracking.walk?.journey_id ?? "", expected_at: inMinutes(minutes) };
   // A deadline must not overtake a queued one, which would then replace it.
   if (!tracking.queuedDeadline) {
@@ -66,15 +52,9 @@ async function sendDeadline(minutes) {
   refreshWatch();
 }
 
-/** @param {number} minutes From now. */
-export async function moveDeadline(minutes) {
-  await sendDeadline(minutes);
-  await changeWalk({ hasOwnTime: true });
-}
-
 export async function extendWalk() {
   const watch = await currentWatch().catch(() => tracking.watch);
-  await sendDeadline(Math.min(MOST_MINUTES, minutesLeft(watch) + EXTENSION_MINUTES));
+  await moveDeadline(Math.min(MOST_MINUTES, minutesLeft(watch) + EXTENSION_MINUTES));
 }
 
 /** @param {number} minutes The time until she expects to arrive. */
@@ -88,38 +68,31 @@ export async function setNote(note) {
 }
 
 /**
- * Switch the walk to another route, which ends a ride. A deadline that she has chosen for this destination stays. Any other allows for the
- * new route, and on foot it never moves earlier.
+ * Switch the walk to another route, which ends a ride.
  * @param {any} feature
  * @param {import("./tracking.js").Place} to
+ * @param {number} walking_speed_mps The pace for which the route was found.
  */
-export async function replaceRoute(feature, to) {
-  const { walk } = tracking;
+export async function replaceRoute(feature, to, walking_speed_mps) {
   const watch = await currentWatch();
-  const left = watch.is_riding || to !== walk?.to ? 0 : minutesLeft(watch);
-  const hasOwnTime = Boolean(walk?.hasOwnTime) && left > 0;
-  const minutes = hasOwnTime ? left : Math.max(left, minutesAllowed(feature));
-  await setChecks(watch, minutes, { line: feature.geometry.coordinates, route: feature.properties, to, hasOwnTime });
+  // A time that she chose for a ride or for another destination says nothing about this route, and neither does one that has passed.
+  const needsNewTime = watch.is_riding || to !== tracking.walk?.to || minutesLeft(watch) === 0;
+  // Null leaves the deadline to the server, but with check-ins it would remove the deadline.
+  const expected_at = watch.check_in_every ? inMinutes(minutesAllowed(feature)) : null;
+  await changeWatch("watch_journey", { route: feature.geometry, walking_speed_mps, ...(needsNewTime && { expected_at }) });
+  await changeWalk({ line: feature.geometry.coordinates, route: feature.properties, to });
 }
 
-/** Change how the walk is watched, or drop its route. This ends a ride. @param {Partial<import("./tracking.js").Walk>} changes */
-export async function changeChecks(changes) {
-  const watch = await currentWatch();
-  await setChecks(watch, Math.max(minutesLeft(watch), SPARE_MINUTES), changes);
+/** Go on without a route, which ends a ride. */
+export async function dropRoute() {
+  await changeWatch("watch_journey", { route: null });
+  await changeWalk({ line: [], route: undefined });
 }
 
-/** @param {any} watch @param {number} minutes @param {Partial<import("./tracking.js").Walk>} changes */
-async function setChecks({ check_in_every, tell_arrival }, minutes, changes) {
-  const { walk } = tracking;
-  if (walk) {
-    await changeWatch("watch_journey", {
-      expected_at: inMinutes(minutes),
-      check_in_every,
-      tell_arrival,
-      ...checksOf({ ...walk, ...changes }),
-    });
-    await changeWalk(changes);
-  }
+/** @param {import("./tracking.js").WatchBy} watchBy */
+export async function changeWatchBy(watchBy) {
+  await changeWatch("watch_journey", watchBy === "time" ? WITHOUT_POSITIONS : WITH_POSITIONS);
+  await changeWalk({ watchBy });
 }
 
 /** Return a link by which a friend follows the walk. The last link is reused if `showRoute` is unchanged. @param {boolean} showRoute */

@@ -642,6 +642,7 @@ class Properties1(TypedDict):
     best_for: float
     length_m: float
     duration_s: float
+    allowed_s: float
     exposure: float
     risk: float | None
     length_diff_m: float | None
@@ -1994,6 +1995,7 @@ class Properties(TypedDict):
     best_for: NotRequired[float]
     length_m: float
     duration_s: float
+    allowed_s: NotRequired[float]
     exposure: NotRequired[float | None]
     risk: NotRequired[float | None]
     length_diff_m: NotRequired[float | None]

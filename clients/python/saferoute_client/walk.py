@@ -44,7 +44,7 @@ class Walk(Tracked[Watch]):
         self._parts.values.write(self.SLOT, dict(self._saved))
 
     async def watch(self, **checks: Unpack[Checks]) -> None:
-        """Replace all the checks of the watch."""
+        """Change the checks that are named, and keep the others. None turns a check off."""
         await self._queue("watch_journey", {**checks, "journey_id": self.id})
 
     async def record(self, **fix: Unpack[Fix]) -> None:

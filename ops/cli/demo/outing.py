@@ -8,11 +8,10 @@ from typing import Any, Self, cast
 
 from ops.cli.demo.people import Person
 from saferoute_client import Walk
-from saferoute_client.schemas import Checks, Trip
+from saferoute_client.schemas import Trip
 
 LEAST_PLACES = 24
 _APART_M = 20
-_SPARE_S = 600
 
 
 @dataclass
@@ -21,7 +20,6 @@ class Outing:
 
     walker: Person
     walk: Walk
-    checks: Checks
     routes: list[dict[str, Any]]
     """The features of `safe_routes`, from the shortest to the safest."""
     link: str
@@ -34,13 +32,11 @@ class Outing:
     async def start(cls, walker: Person, trip: dict[str, float]) -> Self:
         """Ask for routes, and start, watch and share a walk along the safest."""
         routes = (await walker.call("safe_routes", **trip))["features"]
-        line, figures = routes[-1]["geometry"], routes[-1]["properties"]
-        deadline = walker.api.time(figures["duration_s"] + _SPARE_S)
-        checks = Checks(expected_at=deadline, route=line)
-        walk = await walker.api.start_walk(cast(Trip, trip), **checks)
+        line = routes[-1]["geometry"]
+        walk = await walker.api.start_walk(cast(Trip, trip), route=line)
         await walk.received()
         share = await walker.call("share_journey", journey_id=walk.id, show_route=True)
-        return cls(walker, walk, checks, routes, share["link"], places_along(line["coordinates"]))
+        return cls(walker, walk, routes, share["link"], places_along(line["coordinates"]))
 
     @property
     def position(self) -> tuple[float, float]:

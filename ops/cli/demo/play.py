@@ -139,7 +139,7 @@ class Play:
                 self._choice = "arrive"
                 await self._walk(outing)
         if self._stage == "arriving":
-            await outing.walk.watch(**outing.checks | {"tell_arrival": True})
+            await outing.walk.watch(tell_arrival=True)
             await outing.walk.arrive()
         else:
             await outing.walk.end()
@@ -175,7 +175,7 @@ class Play:
         The visitor can answer for her, by a link in the outbox. Return None if she gets more time.
         """
         self._stage, walk = "stopped", outing.walk
-        await walk.watch(**outing.checks | {"expected_at": self._robin.api.time(), "grace": _GRACE})
+        await walk.watch(expected_at=self._robin.api.time(), grace=_GRACE)
         await walk.received()
         soon = datetime.now(UTC) + timedelta(minutes=1)
         while not (alert_id := (watch := await walk.refresh())["alert_id"]):

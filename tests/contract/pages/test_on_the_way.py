@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Iterator
+from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import DISTANCE, START, leave_route, of_watch, set_out
+from tests.contract.pages.steps import DISTANCE, START, leave_route, of_watch, set_out, settle_in
 from tests.contract.pages.taps import (
     tap_twice,
 )
@@ -126,3 +127,34 @@ async def test_offline_the_deadline_stays_and_more_time_is_queued(town: Town, ph
         await page.context.set_offline(False)
     await expect(page.get_by_text("has not reached us yet")).to_be_hidden()
     assert round((of_watch(town, phone, "expected_at") - due).total_seconds() / 60) == 10
+
+
+async def test_the_server_chooses_the_deadline_and_later_changes_keep_it(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    settle_in(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await page.evaluate("localStorage['saferoute.watchBy'] = '\"time\"'")
+    await phone.tap("Home")
+    await expect(phone.button("Start")).to_be_enabled()
+    await phone.tap("More")
+    await page.get_by_label("Ask me if I’m OK").select_option("30 minutes")
+    promised = await page.locator("#plan-times").inner_text()
+    await phone.tap("Start")
+    await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
+    checks = "concat_ws(' ', check_in_every, silence_after, still_after, deviation_m)"
+    assert of_watch(town, phone, checks) == "00:30:00"
+    assert of_watch(town, phone, "is_deadline_estimated")
+    due = of_watch(town, phone, "expected_at")
+    local = due.astimezone(ZoneInfo("Asia/Kolkata"))
+    assert any(f"{local - timedelta(minutes=n):%H:%M}" in promised for n in range(3))
+
+    await phone.tap("More")
+    await page.locator("#way-watch-by").click()
+    await page.get_by_label("Keep the screen on").check()
+    async with page.expect_response("**/watch_journey"):
+        await phone.tap("Done")
+    assert of_watch(town, phone, checks) == "00:30:00 00:10:00 00:05:00 100"
+    assert of_watch(town, phone, "expected_at") == due

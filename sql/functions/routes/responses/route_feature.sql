@@ -25,6 +25,7 @@ begin
             'best_for', v_route.best_for,
             'length_m', core.rounded(v_route.length_m, 0.1),
             'duration_s', round((v_route.length_m / (p_offer.trip).speed_mps)::numeric),
+            'allowed_s', core.allowed_seconds(v_route.length_m / (p_offer.trip).speed_mps),
             'exposure', round(v_route.exposure_m::numeric, 1),
             'risk', case when core.has_known_risk(v_route) then
                 round(coalesce(v_route.exposure_m / nullif(v_route.length_m, 0), v_route.turns[1].risk)::numeric, 4) end,
