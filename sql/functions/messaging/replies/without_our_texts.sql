@@ -16,18 +16,25 @@ begin
             ) as stop
         into v_ours
         from (
-            select distinct m.body from core.message_templates as m
-            where m.channel = 'sms' and not starts_with(m.body, '{')
-                and strpos(p_text, split_part(left(m.body, 11), '{', 1)) > 0
+            select distinct v.body, v.is_whole from core.message_templates as m
+            -- A text may lack our name, or have one that we no longer use, or spell it without its accents.
+            cross join lateral (
+                values (m.body, true), (ltrim(substr(m.body, strpos(m.body, '}') + 1), e' ,.\n'), false)
+            ) as v (body, is_whole)
+            where m.channel = 'sms' and v.body <> '' and not starts_with(v.body, '{')
+                and strpos(p_text, split_part(left(v.body, 11), '{', 1)) > 0
         ) as t
         cross join strpos(p_text, split_part(left(t.body, 11), '{', 1)) as b (start)
-        cross join regexp_split_to_table(t.body, '\s*\{\w+\}[\s.,]*|[.?\u0964]\s+|[.\u0964]$|\n') as p (piece)
+        cross join regexp_split_to_table(t.body, '\s*\{\w+\}[\s.,]*|[.?\u0964]\s+|[.\u0964]$|\n')
+        with ordinality as p (piece, n)
         -- Names, advice and quoted words make a text longer than its template.
-        cross join substr(p_text, b.start, length(t.body) + 300) as w (span)
+        cross join substr(p_text, b.start, length(t.body) + 400) as w (span)
         cross join lateral (select b.start - 1 + nullif(strpos(w.span, p.piece), 0)) as f (at)
-        where length(p.piece) > 6
-        group by t.body, b.start, w.span
+        where length(p.piece) > 6 or p.n = 1
+        group by t.body, t.is_whole, b.start, w.span
         having min(f.at) = b.start and sum(length(p.piece)) filter (where f.at is not null) >= v_least
+            -- Without our name, one sentence may be the sender's own, unless one of our links follows it.
+            and (t.is_whole or count(f.at) > 1 or strpos(t.body, '{link}') > 0 and w.span ~ '\n…')
         order by b.start, sum(length(p.piece)) filter (where f.at is not null) desc
         limit 1;
         exit when not found;
