@@ -158,6 +158,8 @@ def pytest_configure(config: pytest.Config) -> None:
         folder = Path(tempfile.mkdtemp(prefix=f"{PREFIX}{os.getpid()}-", dir=parent))
         folder.chmod(0o755)
         os.environ[RUN_FOLDER] = str(folder)
+        # Our clients keep an unsent SOS there, instead of in the home folder.
+        os.environ["XDG_STATE_HOME"] = str(folder / "state")
 
 
 def pytest_unconfigure(config: pytest.Config) -> None:

@@ -2,7 +2,7 @@
 import { newId } from "./ids.js";
 import type { QueuedCall } from "./storage.js";
 import { Tracked } from "./tracked.js";
-import type { Arguments, Fix, Schemas } from "./types.js";
+import type { Arguments, Fix, Name, Schemas } from "./types.js";
 
 /** The walker's view has fields such as `told`, and a contact's view others, such as `from_name`. */
 type Status = (Schemas["Alert"] | Schemas["ToldAlert"]) & Partial<Schemas["AlertStatus"] & Schemas["ToldAlert"]>;
@@ -34,9 +34,9 @@ export class Alert extends Tracked<Status> {
   }
 
   /** @internal */
-  async press(sos: Sos): Promise<void> {
+  async press(sos: Sos, heldUntil?: number): Promise<QueuedCall> {
     const given = { ...sos, alert_id: newId() };
-    const sending = this.enqueue("raise_sos", given);
+    const sending = this.enqueue("raise_sos", given, heldUntil);
     const updating = this.update(() => {
       this.saved.error = null;
       if (this.status?.ended_at) this.saved.status = null;
@@ -45,6 +45,22 @@ export class Alert extends Tracked<Status> {
       return sending;
     });
     await Promise.all([sending, updating]);
+    return sending;
+  }
+
+  /** @internal Become the object of another person's presses. */
+  belongTo(person: string): Promise<void> {
+    return this.update(() => {
+      this.saved = { subject: ownAlert(person), person };
+    });
+  }
+
+  /** @internal Make a call again that was queued for the wrong person. */
+  repeat({ name, given }: QueuedCall): Promise<unknown> {
+    if (name === "raise_sos") return this.press(given);
+    return this.update(async () => {
+      await this.enqueue(name as Name, given.points ? given : { ...given, alert_id: this.id, news: this.#news });
+    });
   }
 
   /** Send a position to her contacts. During a walk, `walk.record` does that too. */

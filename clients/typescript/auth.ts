@@ -2,7 +2,7 @@
 import { SafeRouteError } from "./errors.js";
 import { FIRST_READ_MS } from "./guard.js";
 import { type Http, retrying } from "./http.js";
-import { Provider, subjectOf, type Token } from "./provider.js";
+import { ASK_MS, GLANCE_MS, type Identity, Provider, subjectOf, type Token } from "./provider.js";
 import { locked, type Storage } from "./storage.js";
 import { notify, sleep } from "./timing.js";
 import type { Form, Schemas } from "./types.js";
@@ -44,7 +44,7 @@ export class Auth {
     this.#http = http;
     this.#storage = storage;
     this.#values = values;
-    this.#provider = given === undefined ? undefined : new Provider(given, values);
+    this.#provider = given === undefined ? undefined : new Provider(given, values, hooks.afterSignIn);
     this.#hooks = hooks;
     // Read the session now, because the storage may have failed by the time of an SOS.
     this.knownOwner().catch(() => null);
@@ -84,7 +84,13 @@ export class Auth {
   /** Forget the session, the walk and the alert, and resolve to whether the storage has too. Queued calls wait for her next sign-in. */
   async signOut(): Promise<boolean> {
     const sending = this.#hooks.beforeSignOut();
-    if (sending) await sending;
+    if (sending) {
+      const leaving = await this.knownOwner().catch(() => null);
+      await sending;
+      // The next person may have signed in meanwhile.
+      const present = await this.knownOwner().catch(() => null);
+      if (leaving && present && present !== leaving) return true;
+    }
     this.#provider?.forget();
     const session = await this.#values.peek<Session>("session");
     // The empty token tells the other tabs that she has left, and that the storage was not merely erased.
@@ -123,8 +129,8 @@ export class Auth {
   }
 
   /** @internal Return the current person's id. She can still call for help after somebody else has ended her session. */
-  async owner(): Promise<string | null> {
-    return this.#provider ? this.#provider.owner() : ((await this.#session())?.person ?? subjectOf(await this.#lastToken()));
+  async owner(patienceMs = GLANCE_MS): Promise<string | null> {
+    return (await this.#identify(patienceMs)).person;
   }
 
   /** @internal Return the owner without asking a token function. */
@@ -132,14 +138,19 @@ export class Auth {
     return this.#provider?.knownOwner() ?? this.owner();
   }
 
-  /** @internal Return the person to whom a new call belongs. An unreadable session is retried for FIRST_READ_MS. */
+  /** @internal Return the person to whom a new call belongs. */
   async requireOwner(): Promise<string> {
+    return (await this.requireIdentity(ASK_MS)).person;
+  }
+
+  /** @internal Return who is present, after waiting this long for a token function. An unreadable session is retried for FIRST_READ_MS. */
+  async requireIdentity(patienceMs: number): Promise<Identity<string>> {
     for (const until = Date.now() + FIRST_READ_MS; ; await sleep(250)) {
-      const person = await this.owner().catch((error) => (Date.now() < until ? undefined : Promise.reject(error)));
-      if (person === undefined) continue;
-      if (!person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
-      this.#provider?.confirm(person);
-      return person;
+      const found = await this.#identify(patienceMs).catch((error) => (Date.now() < until ? undefined : Promise.reject(error)));
+      if (found === undefined) continue;
+      if (!found.person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
+      this.#provider?.confirm(found.person);
+      return { ...found, person: found.person };
     }
   }
 
@@ -159,7 +170,7 @@ export class Auth {
    * Only a token of `caller.person` is sent. If that is not set, the first attempt sets it for the later ones.
    */
   async authorized<T>(send: (token: string | null) => Promise<T>, isSos = false, caller: { person?: string | null } = {}): Promise<T> {
-    if (isSos || !this.#provider) caller.person ??= await (isSos ? this.owner() : this.userId());
+    if (isSos || !this.#provider) caller.person ??= await (isSos ? this.owner(ASK_MS) : this.userId());
     const sendAsCaller = async (token: string | null) => {
       const person = subjectOf(token);
       caller.person ??= person;
@@ -178,6 +189,10 @@ export class Auth {
       if (token && hasCode(error, ENDED)) await this.#end(token);
       throw error;
     }
+  }
+
+  async #identify(patienceMs: number): Promise<Identity> {
+    return this.#provider?.identify(patienceMs) ?? { person: (await this.#session())?.person ?? subjectOf(await this.#lastToken()) };
   }
 
   /** Return the newest token without waiting for a renewal. The server accepts an expired one for an SOS. */

@@ -3,12 +3,14 @@ import { Alert, ownAlert, type Sos } from "./alert.js";
 import { Auth } from "./auth.js";
 import { browserStorage } from "./browser.js";
 import { type CallOptions, Calls } from "./calls.js";
+import { defaultStorage } from "./default-storage.js";
+import { Guess } from "./guess.js";
 import { Http, type HttpOptions } from "./http.js";
 import { newId } from "./ids.js";
 import { follow, type LiveOptions, type Message } from "./live.js";
 import { Outbox } from "./outbox.js";
-import type { Token } from "./provider.js";
-import { memoryStorage, type QueuedCall, type Storage } from "./storage.js";
+import { type Doubt, GLANCE_MS, type Token } from "./provider.js";
+import type { QueuedCall, Storage } from "./storage.js";
 import { within } from "./timing.js";
 import type { Saved } from "./tracked.js";
 import type { Answer, Arguments, Given, Name, Schemas } from "./types.js";
@@ -16,7 +18,7 @@ import { Values } from "./values.js";
 import { type Checks, type Trip, Walk } from "./walk.js";
 
 export interface Options extends HttpOptions {
-  /** Keeps the session and the queue. The default is IndexedDB in a browser, and memory elsewhere. */
+  /** Keeps the session and the queue. The default is IndexedDB in a browser. Node.js keeps only the calls about alerts, in files. */
   storage?: Storage;
   /** An access token from elsewhere, or what gives the newest one before each call. It replaces `auth.signIn`. */
   token?: Token;
@@ -24,7 +26,7 @@ export interface Options extends HttpOptions {
 
 /** A position that is older than this is not passed off as that of an SOS. */
 const FRESH_MS = 30000;
-/** An SOS delays signing out by this long at most. */
+/** Signing out waits this long for a press of SOS, and as long for the queue. */
 const SIGN_OUT_MS = 3000;
 
 /** Some builds of Hermes have no `Intl`. */
@@ -47,25 +49,35 @@ export class SafeRoute {
   readonly #closing = new AbortController();
   /** The newest SOS, until its first attempt has ended. Signing out waits for it, or the SOS would be left without a token. */
   #pressing: Promise<unknown> | undefined;
+  #guess: Guess | undefined;
 
   constructor(url: string, options: Options = {}) {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === undefined;
-    const storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
+    const ownStorage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : undefined);
+    // Until a token function has answered, anybody's SOS may be this client's. The queue then asks the function.
+    const whose = async () => (await this.auth.knownOwner()) ?? (typeof options.token === "function" ? undefined : null);
+    const fallback = defaultStorage(this.#http.url, whose);
+    const storage = ownStorage ?? fallback;
     this.#values = new Values(storage);
     this.#http.keepClockIn(this.#values);
     const wake = () => this.outbox.wake();
-    this.auth = new Auth(this.#http, storage, this.#values, options.token, { afterSignIn: wake, beforeSignOut: () => this.#pressing });
+    this.auth = new Auth(this.#http, storage, this.#values, options.token, {
+      afterSignIn: wake,
+      beforeSignOut: () => this.#beforeSignOut(),
+    });
     this.#calls = new Calls(this.#http, this.auth);
     this.outbox = new Outbox({
       storage,
       values: this.#values,
       auth: this.auth,
       calls: this.#calls,
-      isShared: hasDatabase || options.storage !== undefined,
+      isShared: ownStorage !== undefined,
       time: () => this.time(),
       subjectOf: (call) => this.#subjectOf(call),
     });
+    this.outbox.onOutcome((outcome) => this.#guess?.note(outcome));
+    if (!ownStorage) this.outbox.onOutcome(fallback.note);
     globalThis.addEventListener?.("online", wake, { signal: this.#closing.signal });
   }
 
@@ -111,7 +123,7 @@ export class SafeRoute {
 
   async #press(given: Sos): Promise<Alert> {
     const pressedAt = Date.now();
-    const person = await this.auth.requireOwner();
+    const { person, doubt } = await this.auth.requireIdentity(GLANCE_MS);
     const raised_at = this.time((pressedAt - Date.now()) / 1000);
     const alert = this.#ownAlert(person);
     // A handler may pass its click event, which cannot be written as JSON.
@@ -119,8 +131,27 @@ export class SafeRoute {
       ([, value]) => value instanceof Date || /^(string|number|boolean)$/.test(typeof value),
     );
     const sos = Object.fromEntries(usable);
-    await alert.press({ raised_at, time_zone: timeZone(), ...(sos.lon === undefined && this.#waitingPosition(person)), ...sos });
+    const presser = doubt ? this.#guessFor(alert, person, pressedAt, doubt) : alert;
+    await presser.press({ raised_at, time_zone: timeZone(), ...(sos.lon === undefined && this.#waitingPosition(person)), ...sos });
     return alert;
+  }
+
+  #guessFor(alert: Alert, person: string, pressedAt: number, doubt: Doubt): Guess {
+    if (this.#guess?.isOpenFor(person)) return this.#guess;
+    const rehome = (moved: Alert, realPerson: string) => {
+      this.#subjects.delete(ownAlert(person));
+      this.#subjects.set(ownAlert(realPerson), moved);
+      return moved.belongTo(realPerson);
+    };
+    this.#guess = new Guess({ outbox: this.outbox, calls: this.#calls, time: () => this.time(), rehome }, alert, person, pressedAt, doubt);
+    return this.#guess;
+  }
+
+  /** Send her calls while the client has her token. Whoever signs out after a press has made it. */
+  #beforeSignOut(): Promise<unknown> | undefined {
+    if (!this.#pressing && !this.#guess && !this.outbox.queue.size) return undefined;
+    const sending = Promise.resolve(this.#pressing).then(() => this.#guess?.accept());
+    return sending.then(() => within(SIGN_OUT_MS, this.outbox.flush())).catch(() => null);
   }
 
   /** Return the walk that was last started here, unless it is known to have ended. */

@@ -2,6 +2,7 @@
 import { ALL_CLEARS } from "./calls.js";
 import { SafeRouteError } from "./errors.js";
 import { isSameId } from "./ids.js";
+import { ASK_MS } from "./provider.js";
 import type { QueuedCall } from "./storage.js";
 
 /** The lanes, most urgent first. Each sends one request at a time, so a request that hangs holds up nothing more urgent. */
@@ -18,6 +19,8 @@ const STUCK_AFTER = 3;
 const DEADLINES = ["watch_journey", "extend_watch"];
 
 export const isSos = ({ name }: QueuedCall): boolean => name === "raise_sos";
+/** A clock that has stepped back must not hold an SOS for longer. */
+export const isHeld = ({ heldUntil = 0 }: QueuedCall): boolean => Date.now() < heldUntil && heldUntil <= Date.now() + ASK_MS;
 export const isAllClear = ({ name }: QueuedCall): boolean => ALL_CLEARS.includes(name);
 export const isPositions = ({ name, given }: QueuedCall): boolean => name in MOST_POINTS && Array.isArray(given.points);
 /** Return whether `end` is the end of the walk whose deadline `call` sets. */
@@ -71,7 +74,7 @@ export class Order {
     const own = waiting.filter((call) => this.laneOf(call) === lane && !failed.has(groupOf(call)));
     const first = own.find((call) => {
       const earlier = isPositions(call) ? actions : actions.slice(0, actions.indexOf(call));
-      return isSos(call) || !(this.#isLimited(call) || earlier.some((other) => this.#dependsOn(call, other)));
+      return isSos(call) ? !isHeld(call) : !(this.#isLimited(call) || earlier.some((other) => this.#dependsOn(call, other)));
     });
     if (!first || !isPositions(first)) return first && { call: first, parts: [first] };
     const track = own.filter((call) => groupOf(call) === groupOf(first));

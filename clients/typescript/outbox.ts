@@ -57,6 +57,8 @@ export class Outbox {
   readonly #listeners: ((outcome: Outcome) => unknown)[] = [];
   /** @internal The first attempt of the newest SOS. It resolves after RETRY_MS at the latest, so that a retry can begin. */
   firstAttempt: Promise<unknown> | undefined;
+  /** @internal Resolves when the newest attempt of an SOS has ended. */
+  lastAttempt: Promise<unknown> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Sends what an earlier run has left, unless the app flushes first. */
   readonly #start = setTimeout(() => this.wake());
@@ -133,19 +135,28 @@ export class Outbox {
     await Promise.all((await this.#own()).filter(matches).map((call) => this.#change(call, changes)));
   }
 
-  /** @internal Queue a call whose person is known. */
-  async enqueue(made: QueuedCall): Promise<void> {
+  /** @internal Queue a call whose person is known, and return the queue's copy. */
+  async enqueue(made: QueuedCall): Promise<QueuedCall> {
     // The copy keeps the app's later changes of its arguments out of the queue.
     const [given, key] = [JSON.parse(JSON.stringify(made.given)), keyFor(made.name, made.given)];
     const call = { ...made, given, ...(key && { key }) };
     if (isSos(call)) {
-      await this.#press(call);
-      return;
+      await (call.heldUntil ? this.#storeSos(call) : this.#press(call));
+      return call;
     }
     await this.queue.add(call);
     // While sending fails, a round for each position would cost ever more, and would defeat the backoff.
     if ((this.#isOffline || this.#havePositionsFailed) && isPositions(call)) this.#retryLater(true);
     else this.#sendSoon();
+    return call;
+  }
+
+  /** @internal Send an SOS that was held. */
+  async release(call: QueuedCall): Promise<void> {
+    delete call.heldUntil;
+    if (!this.queue.actions(call.person).includes(call)) return;
+    this.#attempt(call);
+    await this.queue.store(call);
   }
 
   /** @internal Flush in the background. */
@@ -167,7 +178,17 @@ export class Outbox {
   }
 
   async #press(call: QueuedCall): Promise<{ attempt: Promise<Answer<"raise_sos">> }> {
-    const storing = [this.queue.add(call), this.#withdrawAllClears(call)];
+    const storing = this.#storeSos(call);
+    const attempt = this.#attempt(call);
+    await storing;
+    return { attempt };
+  }
+
+  #storeSos(call: QueuedCall): Promise<unknown> {
+    return Promise.all([this.queue.add(call), this.#withdrawAllClears(call)]);
+  }
+
+  #attempt(call: QueuedCall): Promise<Answer<"raise_sos">> {
     const sending = this.#send({ call, parts: [call] });
     this.firstAttempt = within(RETRY_MS, sending);
     this.#retryLater(true);
@@ -176,8 +197,7 @@ export class Outbox {
       return answer ? (answer as Answer<"raise_sos">) : Promise.reject(error);
     });
     attempt.catch(() => null);
-    await Promise.all(storing);
-    return { attempt };
+    return attempt;
   }
 
   /** An SOS may join the earlier alert, and an all-clear that arrived afterwards would end both. */
@@ -263,12 +283,14 @@ export class Outbox {
   async #send(batch: Batch): Promise<Outcome> {
     const { call, parts, split } = batch;
     const began = Date.now();
-    const outcome: Outcome = await this.#parts.calls
+    const sending: Promise<Outcome> = this.#parts.calls
       .call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }, call.person)
       .then(
         (answer) => ({ call, answer, isFinal: true }),
         (error) => ({ call, error, isFinal: isRefusal(call, error) }),
       );
+    if (isSos(call)) this.lastAttempt = sending;
+    const outcome = await sending;
     const { error, isFinal } = outcome;
     this.#isOffline = !isFinal && !(error instanceof SafeRouteError && error.status);
     if (isPositions(call)) this.#havePositionsFailed = !isFinal;

@@ -1,4 +1,5 @@
 /** Get tokens from the app's `token` option, and track which person they belong to. */
+import { SafeRouteError } from "./errors.js";
 import { within } from "./timing.js";
 import type { Values } from "./values.js";
 
@@ -6,7 +7,36 @@ import type { Values } from "./values.js";
  * A call waits this long for the token function to say who is present, and then belongs to the last person known. A shorter time would
  * send more calls for the wrong person, and a longer one would delay an SOS while the identity provider is down.
  */
-const ASK_MS = 2000;
+export const ASK_MS = 10000;
+/** A screen waits only this long for the function, and so does an SOS before it is stored. */
+export const GLANCE_MS = 2000;
+/** An attempt fails if the function has not answered by then, so that one call of it that hangs cannot stop the queue. */
+const LIMIT_MS = 20000;
+
+/** The function is still running. */
+export interface Doubt {
+  /** Resolves to the person whom it names in the end, or to null if it fails. */
+  answer: Promise<string | null>;
+  /** The token of the last person known. */
+  token: string | null;
+}
+
+/** With a `doubt`, `person` is only the last person known. */
+export interface Identity<Person = string | null> {
+  person: Person;
+  doubt?: Doubt;
+}
+
+interface Question {
+  askedAt: number;
+  take(token: string): void;
+}
+
+async function inTime(asking: Promise<string | null>): Promise<string | null> {
+  const token = await within(LIMIT_MS, asking);
+  if (token === undefined) throw new SafeRouteError(0, "", "The app's token function has not answered.");
+  return token;
+}
 
 export type Token = string | (() => string | null | Promise<string | null>);
 
@@ -24,6 +54,9 @@ export class Provider {
   last: string | null;
   readonly #given: Token;
   readonly #values: Values;
+  readonly #onPerson: () => void;
+  /** The questions of the last ASK_MS that have no answer yet. The answer to a question that follows one so closely settles it too. */
+  readonly #open = new Set<Question>();
   #asked = 0;
   #answered = 0;
   /** This person has signed out. The function may still return her token for a while, so a timeout never falls back on her. */
@@ -31,24 +64,16 @@ export class Provider {
   /** Whether the function has given a token, and now gives none. Its person has then signed out at the identity provider. */
   #hasNobody = false;
 
-  constructor(given: Token, values: Values) {
+  /** `onPerson` is called when the function has named another person. */
+  constructor(given: Token, values: Values, onPerson: () => void) {
     this.#given = given;
     this.#values = values;
+    this.#onPerson = onPerson;
     this.last = typeof given === "string" ? given : null;
   }
 
-  async token(): Promise<string | null> {
-    if (typeof this.#given === "string") return this.#given;
-    const number = ++this.#asked;
-    const token = await this.#given();
-    // A slow answer may be from before a change of account.
-    if (number > this.#answered) this.#hasNobody = !token && this.last !== null;
-    if (token && number > this.#answered) {
-      const person = subjectOf(token);
-      if (person !== subjectOf(this.last) && person !== this.#left) this.#values.write("token-owner", person ?? undefined);
-      [this.last, this.#answered] = [token, number];
-    }
-    return token || null;
+  token(): Promise<string | null> {
+    return inTime(this.#ask());
   }
 
   /** Return the last person known. After a restart without a network, the function may give nothing. */
@@ -56,13 +81,20 @@ export class Provider {
     return this.last ? subjectOf(this.last) : ((await this.#values.peek<string>("token-owner")) ?? null);
   }
 
-  /** Ask the token function who is signed in. If it fails or is slow, return the last person known. */
-  async owner(): Promise<string | null> {
-    const asking = this.token().catch(() => null);
+  /** Ask the token function who is signed in. If it fails or is slow, return the last person known. Throws if it hangs and there is none. */
+  async identify(patienceMs: number): Promise<Identity> {
+    const asking = this.#firstAnswer();
     const known = this.knownOwner();
     const assumed = () => known.then((person) => (this.#hasNobody || person === this.#left ? null : person));
-    const token = (await within(ASK_MS, asking)) ?? ((await assumed()) ? null : await asking);
-    return token ? subjectOf(token) : assumed();
+    let token = await within(patienceMs, asking);
+    if (token === undefined) {
+      // Perhaps only that one call of the function hangs.
+      this.#ask().catch(() => null);
+      const person = await assumed();
+      if (person) return { person, doubt: { answer: asking.then(subjectOf), token: this.last } };
+      token = await inTime(asking);
+    }
+    return { person: token ? subjectOf(token) : await assumed() };
   }
 
   /** Record that a person has made a call, and so is signed in again. */
@@ -75,5 +107,34 @@ export class Provider {
     if (typeof this.#given === "string") return;
     [this.#left, this.last, this.#answered] = [subjectOf(this.last) ?? this.#left, null, this.#asked];
     this.#values.write("token-owner", undefined);
+  }
+
+  async #ask(): Promise<string | null> {
+    if (typeof this.#given === "string") return this.#given;
+    const number = ++this.#asked;
+    for (const question of this.#open) if (Date.now() > question.askedAt + ASK_MS) this.#open.delete(question);
+    const earlier = [...this.#open];
+    const token = await this.#given();
+    // A slow answer may be from before a change of account.
+    if (number > this.#answered) this.#hasNobody = !token && this.last !== null;
+    if (token && number > this.#answered) {
+      const person = subjectOf(token);
+      const isNew = person !== subjectOf(this.last) && person !== this.#left;
+      [this.last, this.#answered] = [token, number];
+      for (const { take } of earlier) take(token);
+      if (isNew) this.#values.write("token-owner", person ?? undefined).then(this.#onPerson);
+    }
+    return token || null;
+  }
+
+  /** Ask, and resolve to the first token that this question or a later one gets, or to null if this one gets none. */
+  #firstAnswer(): Promise<string | null> {
+    return new Promise((resolve) => {
+      const question = { askedAt: Date.now(), take: resolve };
+      this.#ask()
+        .then(resolve, () => resolve(null))
+        .then(() => this.#open.delete(question));
+      this.#open.add(question);
+    });
   }
 }

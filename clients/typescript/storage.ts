@@ -15,6 +15,8 @@ export interface QueuedCall {
   key?: string;
   /** The walk or alert that made the call. */
   subject?: string;
+  /** An SOS is not sent before this time of the phone's clock, while the token function may still name another person. */
+  heldUntil?: number;
 }
 
 /** All values can be written as JSON. A change must be durable when its promise resolves. */

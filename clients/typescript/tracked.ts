@@ -140,13 +140,13 @@ export abstract class Tracked<Status> {
       const [{ auth }, { person }] = [this.api, this.saved];
       if ((await auth.knownOwner()) !== person && (await auth.owner()) !== person) throw new SafeRouteError(401, "SR041", "Sign in again.");
       if (!name.startsWith("record_")) this.saved.error = null;
-      return this.enqueue(name, given());
+      await this.enqueue(name, given());
     });
   }
 
-  protected enqueue<N extends Name>(name: N, given: Arguments<N>): Promise<void> {
+  protected enqueue<N extends Name>(name: N, given: Arguments<N>, heldUntil?: number): Promise<QueuedCall> {
     const { subject, person } = this.saved;
-    return this.api.outbox.enqueue({ name, given: given as Given, subject, person });
+    return this.api.outbox.enqueue({ name, given: given as Given, subject, person, ...(heldUntil && { heldUntil }) });
   }
 
   protected point(fix: Fix): Schemas["Point"] {

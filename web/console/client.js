@@ -302,12 +302,12 @@ var Tracked = class {
       const [{ auth }, { person }] = [this.api, this.saved];
       if (await auth.knownOwner() !== person && await auth.owner() !== person) throw new SafeRouteError(401, "SR041", "Sign in again.");
       if (!name.startsWith("record_")) this.saved.error = null;
-      return this.enqueue(name, given());
+      await this.enqueue(name, given());
     });
   }
-  enqueue(name, given) {
+  enqueue(name, given, heldUntil) {
     const { subject, person } = this.saved;
-    return this.api.outbox.enqueue({ name, given, subject, person });
+    return this.api.outbox.enqueue({ name, given, subject, person, ...heldUntil && { heldUntil } });
   }
   point(fix) {
     return { ...fix, recorded_at: fix.recorded_at ?? this.api.time() };
@@ -337,9 +337,9 @@ var Alert = class extends Tracked {
     return Boolean(this.status?.silent) || this.#presses.some(({ given }) => given.silent);
   }
   /** @internal */
-  async press(sos) {
+  async press(sos, heldUntil) {
     const given = { ...sos, alert_id: newId() };
-    const sending = this.enqueue("raise_sos", given);
+    const sending = this.enqueue("raise_sos", given, heldUntil);
     const updating = this.update(() => {
       this.saved.error = null;
       if (this.status?.ended_at) this.saved.status = null;
@@ -348,6 +348,20 @@ var Alert = class extends Tracked {
       return sending;
     });
     await Promise.all([sending, updating]);
+    return sending;
+  }
+  /** @internal Become the object of another person's presses. */
+  belongTo(person) {
+    return this.update(() => {
+      this.saved = { subject: ownAlert(person), person };
+    });
+  }
+  /** @internal Make a call again that was queued for the wrong person. */
+  repeat({ name, given }) {
+    if (name === "raise_sos") return this.press(given);
+    return this.update(async () => {
+      await this.enqueue(name, given.points ? given : { ...given, alert_id: this.id, news: this.#news });
+    });
   }
   /** Send a position to her contacts. During a walk, `walk.record` does that too. */
   record(fix) {
@@ -536,7 +550,14 @@ var Http = class {
 };
 
 // clients/typescript/provider.ts
-var ASK_MS = 2e3;
+var ASK_MS = 1e4;
+var GLANCE_MS = 2e3;
+var LIMIT_MS = 2e4;
+async function inTime(asking) {
+  const token = await within(LIMIT_MS, asking);
+  if (token === void 0) throw new SafeRouteError(0, "", "The app's token function has not answered.");
+  return token;
+}
 function subjectOf(token) {
   try {
     return JSON.parse(atob((token?.split(".")[1] ?? "").replace(/-/g, "+").replace(/_/g, "/"))).sub ?? null;
@@ -549,40 +570,42 @@ var Provider = class {
   last;
   #given;
   #values;
+  #onPerson;
+  /** The questions of the last ASK_MS that have no answer yet. The answer to a question that follows one so closely settles it too. */
+  #open = /* @__PURE__ */ new Set();
   #asked = 0;
   #answered = 0;
   /** This person has signed out. The function may still return her token for a while, so a timeout never falls back on her. */
   #left = null;
   /** Whether the function has given a token, and now gives none. Its person has then signed out at the identity provider. */
   #hasNobody = false;
-  constructor(given, values) {
+  /** `onPerson` is called when the function has named another person. */
+  constructor(given, values, onPerson) {
     this.#given = given;
     this.#values = values;
+    this.#onPerson = onPerson;
     this.last = typeof given === "string" ? given : null;
   }
-  async token() {
-    if (typeof this.#given === "string") return this.#given;
-    const number = ++this.#asked;
-    const token = await this.#given();
-    if (number > this.#answered) this.#hasNobody = !token && this.last !== null;
-    if (token && number > this.#answered) {
-      const person = subjectOf(token);
-      if (person !== subjectOf(this.last) && person !== this.#left) this.#values.write("token-owner", person ?? void 0);
-      [this.last, this.#answered] = [token, number];
-    }
-    return token || null;
+  token() {
+    return inTime(this.#ask());
   }
   /** Return the last person known. After a restart without a network, the function may give nothing. */
   async knownOwner() {
     return this.last ? subjectOf(this.last) : await this.#values.peek("token-owner") ?? null;
   }
-  /** Ask the token function who is signed in. If it fails or is slow, return the last person known. */
-  async owner() {
-    const asking = this.token().catch(() => null);
+  /** Ask the token function who is signed in. If it fails or is slow, return the last person known. Throws if it hangs and there is none. */
+  async identify(patienceMs) {
+    const asking = this.#firstAnswer();
     const known = this.knownOwner();
     const assumed = () => known.then((person) => this.#hasNobody || person === this.#left ? null : person);
-    const token = await within(ASK_MS, asking) ?? (await assumed() ? null : await asking);
-    return token ? subjectOf(token) : assumed();
+    let token = await within(patienceMs, asking);
+    if (token === void 0) {
+      this.#ask().catch(() => null);
+      const person = await assumed();
+      if (person) return { person, doubt: { answer: asking.then(subjectOf), token: this.last } };
+      token = await inTime(asking);
+    }
+    return { person: token ? subjectOf(token) : await assumed() };
   }
   /** Record that a person has made a call, and so is signed in again. */
   confirm(person) {
@@ -593,6 +616,30 @@ var Provider = class {
     if (typeof this.#given === "string") return;
     [this.#left, this.last, this.#answered] = [subjectOf(this.last) ?? this.#left, null, this.#asked];
     this.#values.write("token-owner", void 0);
+  }
+  async #ask() {
+    if (typeof this.#given === "string") return this.#given;
+    const number = ++this.#asked;
+    for (const question of this.#open) if (Date.now() > question.askedAt + ASK_MS) this.#open.delete(question);
+    const earlier = [...this.#open];
+    const token = await this.#given();
+    if (number > this.#answered) this.#hasNobody = !token && this.last !== null;
+    if (token && number > this.#answered) {
+      const person = subjectOf(token);
+      const isNew = person !== subjectOf(this.last) && person !== this.#left;
+      [this.last, this.#answered] = [token, number];
+      for (const { take } of earlier) take(token);
+      if (isNew) this.#values.write("token-owner", person ?? void 0).then(this.#onPerson);
+    }
+    return token || null;
+  }
+  /** Ask, and resolve to the first token that this question or a later one gets, or to null if this one gets none. */
+  #firstAnswer() {
+    return new Promise((resolve) => {
+      const question = { askedAt: Date.now(), take: resolve };
+      this.#ask().then(resolve, () => resolve(null)).then(() => this.#open.delete(question));
+      this.#open.add(question);
+    });
   }
 };
 
@@ -695,7 +742,7 @@ var Auth = class {
     this.#http = http;
     this.#storage = storage;
     this.#values = values;
-    this.#provider = given === void 0 ? void 0 : new Provider(given, values);
+    this.#provider = given === void 0 ? void 0 : new Provider(given, values, hooks.afterSignIn);
     this.#hooks = hooks;
     this.knownOwner().catch(() => null);
   }
@@ -727,7 +774,12 @@ var Auth = class {
   /** Forget the session, the walk and the alert, and resolve to whether the storage has too. Queued calls wait for her next sign-in. */
   async signOut() {
     const sending = this.#hooks.beforeSignOut();
-    if (sending) await sending;
+    if (sending) {
+      const leaving = await this.knownOwner().catch(() => null);
+      await sending;
+      const present = await this.knownOwner().catch(() => null);
+      if (leaving && present && present !== leaving) return true;
+    }
     this.#provider?.forget();
     const session = await this.#values.peek("session");
     const marking = this.#values.write("ended-session", "");
@@ -760,21 +812,25 @@ var Auth = class {
     return this.#renewal.catch((error) => lasts(SPARE_MS) ? session.access : Promise.reject(error));
   }
   /** @internal Return the current person's id. She can still call for help after somebody else has ended her session. */
-  async owner() {
-    return this.#provider ? this.#provider.owner() : (await this.#session())?.person ?? subjectOf(await this.#lastToken());
+  async owner(patienceMs = GLANCE_MS) {
+    return (await this.#identify(patienceMs)).person;
   }
   /** @internal Return the owner without asking a token function. */
   knownOwner() {
     return this.#provider?.knownOwner() ?? this.owner();
   }
-  /** @internal Return the person to whom a new call belongs. An unreadable session is retried for FIRST_READ_MS. */
+  /** @internal Return the person to whom a new call belongs. */
   async requireOwner() {
+    return (await this.requireIdentity(ASK_MS)).person;
+  }
+  /** @internal Return who is present, after waiting this long for a token function. An unreadable session is retried for FIRST_READ_MS. */
+  async requireIdentity(patienceMs) {
     for (const until = Date.now() + FIRST_READ_MS; ; await sleep(250)) {
-      const person = await this.owner().catch((error) => Date.now() < until ? void 0 : Promise.reject(error));
-      if (person === void 0) continue;
-      if (!person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
-      this.#provider?.confirm(person);
-      return person;
+      const found = await this.#identify(patienceMs).catch((error) => Date.now() < until ? void 0 : Promise.reject(error));
+      if (found === void 0) continue;
+      if (!found.person) throw new SafeRouteError(401, "SR001", "Nobody is signed in.");
+      this.#provider?.confirm(found.person);
+      return { ...found, person: found.person };
     }
   }
   /** @internal Return whether this person's calls can be sent, as far as the client knows. */
@@ -791,7 +847,7 @@ var Auth = class {
    * Only a token of `caller.person` is sent. If that is not set, the first attempt sets it for the later ones.
    */
   async authorized(send, isSos2 = false, caller = {}) {
-    if (isSos2 || !this.#provider) caller.person ??= await (isSos2 ? this.owner() : this.userId());
+    if (isSos2 || !this.#provider) caller.person ??= await (isSos2 ? this.owner(ASK_MS) : this.userId());
     const sendAsCaller = async (token2) => {
       const person = subjectOf(token2);
       caller.person ??= person;
@@ -810,6 +866,9 @@ var Auth = class {
       if (token && hasCode(error, ENDED)) await this.#end(token);
       throw error;
     }
+  }
+  async #identify(patienceMs) {
+    return this.#provider?.identify(patienceMs) ?? { person: (await this.#session())?.person ?? subjectOf(await this.#lastToken()) };
   }
   /** Return the newest token without waiting for a renewal. The server accepts an expired one for an SOS. */
   async #lastToken() {
@@ -892,6 +951,295 @@ var Calls = class {
   }
 };
 
+// clients/typescript/files.ts
+var imported;
+function nodeModules() {
+  if (imported || !globalThis.process?.getBuiltinModule) return imported;
+  return {
+    crypto: process.getBuiltinModule("node:crypto"),
+    fs: process.getBuiltinModule("node:fs/promises"),
+    os: process.getBuiltinModule("node:os"),
+    path: process.getBuiltinModule("node:path")
+  };
+}
+var unlessMissing = (error) => error.code === "ENOENT" ? null : Promise.reject(error);
+async function replaceFile({ fs }, folder, path, text) {
+  const draft = `${folder}/${newId()}`;
+  const file = await fs.open(draft, "w", 384);
+  try {
+    await file.writeFile(text).then(() => file.sync()).finally(() => file.close());
+    await fs.rename(draft, path);
+  } catch (error) {
+    await fs.unlink(draft);
+    throw error;
+  }
+}
+
+// clients/typescript/default-storage.ts
+var KEPT_CALLS = [...EMERGENCY_CALLS, ...ALL_CLEARS];
+function folders({ os, path }) {
+  const { XDG_STATE_HOME, LOCALAPPDATA } = process.env;
+  let home = "";
+  try {
+    home = os.homedir();
+  } catch {
+  }
+  const state = [XDG_STATE_HOME, LOCALAPPDATA, path.join(home, ".local", "state")].find((each) => each && path.isAbsolute(each));
+  const temporary = path.join(os.tmpdir(), `saferoute-client-${process.getuid?.() ?? "user"}`);
+  return state ? [path.join(state, "saferoute-client"), temporary] : [temporary];
+}
+var CallFiles = class {
+  #node;
+  #folders;
+  #server;
+  constructor(node, url) {
+    this.#node = node;
+    this.#folders = folders(node);
+    this.#server = `node-${this.#digest(url)}-`;
+  }
+  async put(call) {
+    for (const folder of this.#folders) {
+      try {
+        await this.#node.fs.mkdir(folder, { recursive: true, mode: 448 });
+        if (await this.#isPrivate(folder)) return await replaceFile(this.#node, folder, this.#fileOf(folder, call), JSON.stringify(call));
+      } catch {
+      }
+    }
+    throw new Error("No folder can be written.");
+  }
+  async all(whose) {
+    const person = await whose();
+    if (person === null) return [];
+    const prefix = this.#server + (person ? this.#digest(person) : "");
+    const calls = [];
+    for (const folder of await this.#existing()) {
+      for (const name of (await this.#node.fs.readdir(folder)).filter((each) => each.startsWith(prefix))) {
+        const reading = this.#node.fs.readFile(this.#node.path.join(folder, name), "utf8");
+        const call = await reading.then(JSON.parse).catch(() => null);
+        if (call?.given) calls.push(call);
+      }
+    }
+    return calls;
+  }
+  async drop(call) {
+    for (const folder of await this.#existing()) await this.#node.fs.unlink(this.#fileOf(folder, call)).catch(unlessMissing);
+  }
+  #digest(text) {
+    return this.#node.crypto.createHash("sha256").update(text).digest("hex").slice(0, 32);
+  }
+  #fileOf(folder, { person, id }) {
+    return this.#node.path.join(folder, `${this.#server}${this.#digest(String(person))}-${id}`);
+  }
+  async #existing() {
+    const arePrivate = await Promise.all(this.#folders.map((folder) => this.#isPrivate(folder)));
+    return this.#folders.filter((_, index) => arePrivate[index]);
+  }
+  /** Another user who has made the folder could read her SOS, or have a call sent in her name. Windows has no such modes. */
+  async #isPrivate(folder) {
+    const found = await this.#node.fs.lstat(folder).catch(() => null);
+    if (!found?.isDirectory()) return false;
+    return !process.getuid || found.uid === process.getuid() && (found.mode & 63) === 0;
+  }
+};
+function defaultStorage(url, whose) {
+  const node = nodeModules();
+  const files = node && new CallFiles(node, url);
+  const memory = memoryStorage();
+  const filed = /* @__PURE__ */ new Map();
+  const doubted = /* @__PURE__ */ new Set();
+  let lastId = 0;
+  return {
+    read: memory.read,
+    write: memory.write,
+    remove: memory.remove,
+    async note({ call: { person }, error, isFinal }) {
+      if (isFinal) doubted.delete(person);
+      if (!(error instanceof SafeRouteError && error.status === 401 && error.code === "PGRST301")) return;
+      doubted.add(person);
+      for (const call of await memory.all()) if (call.person === person && filed.has(Number(call.id))) await files?.drop(call);
+    },
+    async put(given) {
+      lastId = nextNumber(lastId);
+      const call = { ...given, id: given.id ?? lastId };
+      if (files && KEPT_CALLS.includes(call.name)) {
+        await files.put(call);
+        filed.set(call.id, call);
+        if (doubted.has(call.person)) await files.drop(call);
+      } else if (call.name === "raise_sos" && given.id === void 0) {
+        console.warn("Safe Route's client has no storage here, so a restart loses an unsent SOS. Pass the option `storage`.");
+      }
+      return memory.put(call);
+    },
+    async all() {
+      const found = await files?.all(whose) ?? [];
+      for (const call of found) filed.set(Number(call.id), call);
+      const calls = new Map([...found, ...await memory.all()].map((call) => [Number(call.id), call]));
+      return [...calls.values()].sort((a, b) => Number(a.id) - Number(b.id));
+    },
+    async drop(id) {
+      const call = filed.get(id);
+      if (call) await files?.drop(call);
+      filed.delete(id);
+      await memory.drop(id);
+    }
+  };
+}
+
+// clients/typescript/order.ts
+var LANES = ["sos", "answers", "watch", "rest"];
+var MOST_POINTS = { record_points: 1e3, record_alert_points: 100 };
+var FEWEST_POINTS = 10;
+var BATCH_MS = 3e3;
+var STUCK_AFTER = 3;
+var DEADLINES = ["watch_journey", "extend_watch"];
+var isSos = ({ name }) => name === "raise_sos";
+var isHeld = ({ heldUntil = 0 }) => Date.now() < heldUntil && heldUntil <= Date.now() + ASK_MS;
+var isAllClear = ({ name }) => ALL_CLEARS.includes(name);
+var isPositions = ({ name, given }) => name in MOST_POINTS && Array.isArray(given.points);
+var isEndedBy = (call, end) => end.name === "end_journey" && DEADLINES.includes(call.name) && isSameId(call.given.journey_id, end.given.journey_id);
+var groupOf = (call) => isPositions(call) ? call.given.journey_id ?? call.name : call;
+function combined(first, calls, most) {
+  const points = [];
+  const batch = { call: { ...first, given: { ...first.given, points } }, parts: [] };
+  for (const call of calls.slice(-most).reverse()) {
+    const [own, room] = [call.given.points, most - points.length];
+    if (!room) break;
+    points.unshift(...own.slice(-room));
+    if (own.length > room) batch.split = { call, points: own.slice(0, -room) };
+    else batch.parts.push(call);
+  }
+  return batch;
+}
+var Order = class {
+  #passed = /* @__PURE__ */ new WeakSet();
+  #errors = /* @__PURE__ */ new WeakMap();
+  /** Maps a person and a function to the time at which their rate limit ends. */
+  #limitedUntil = /* @__PURE__ */ new Map();
+  #batchSize = 100;
+  laneOf(call) {
+    if (isPositions(call)) return this.#passed.has(call) ? "rest" : "watch";
+    if (isSos(call)) return "sos";
+    if (isAllClear(call) || call.name === "acknowledge_alert") return "answers";
+    return call.given.journey_id ? "watch" : "rest";
+  }
+  /** Return a lane's next request. `failed` has the groups that have failed in this round. */
+  next(lane, waiting, failed) {
+    const actions = waiting.filter((call) => !isPositions(call));
+    const own = waiting.filter((call) => this.laneOf(call) === lane && !failed.has(groupOf(call)));
+    const first = own.find((call) => {
+      const earlier = isPositions(call) ? actions : actions.slice(0, actions.indexOf(call));
+      return isSos(call) ? !isHeld(call) : !(this.#isLimited(call) || earlier.some((other) => this.#dependsOn(call, other)));
+    });
+    if (!first || !isPositions(first)) return first && { call: first, parts: [first] };
+    const track = own.filter((call) => groupOf(call) === groupOf(first));
+    if (lane === "watch") return { ...combined(first, track, FEWEST_POINTS), passed: track };
+    return combined(first, track, Math.min(this.#batchSize, MOST_POINTS[first.name]));
+  }
+  /** Update the rate limits, the error counts and the batch size after an attempt. */
+  note({ call, passed }, isFinal, error, tookMs) {
+    const { status = 0, retryAfter = 0 } = error instanceof SafeRouteError ? error : {};
+    if (status === 429) this.#limitedUntil.set(`${call.person} ${call.name}`, Date.now() + retryAfter * 1e3);
+    this.#errors.set(call, status === 429 ? STUCK_AFTER : status && (this.#errors.get(call) ?? 0) + 1);
+    if (passed) {
+      for (const each of isFinal ? passed : []) this.#passed.add(each);
+    } else if (isPositions(call)) {
+      const factor = isFinal ? Math.min(10, BATCH_MS / Math.max(1, tookMs)) : 0.25;
+      this.#batchSize = Math.max(FEWEST_POINTS, Math.floor(call.given.points.length * factor));
+    }
+  }
+  #isLimited({ person, name }) {
+    return Date.now() < (this.#limitedUntil.get(`${person} ${name}`) ?? 0);
+  }
+  /** Return whether a call must wait for an earlier one. Nothing waits for positions, which an overloaded server refuses first. */
+  #dependsOn(call, earlier) {
+    if (isSos(earlier)) return isAllClear(call) || ["end_journey", "record_alert_points"].includes(call.name);
+    if (isAllClear(call)) return isAllClear(earlier);
+    const ids = Object.keys(call.given).filter((field) => field.endsWith("_id") && call.given[field]);
+    if (!ids.length) return call.name === earlier.name;
+    if (!ids.some((field) => isSameId(call.given[field], earlier.given[field]))) return false;
+    if (!call.given.journey_id || earlier.name === "start_journey") return true;
+    if (isPositions(call)) return false;
+    if (isEndedBy(earlier, call)) return !this.#isLimited(earlier) && (this.#errors.get(earlier) ?? 0) < STUCK_AFTER;
+    return [call.name, "watch_journey"].includes(earlier.name) || [call, earlier].every(({ name }) => DEADLINES.includes(name));
+  }
+};
+
+// clients/typescript/guess.ts
+var LATEST_ANSWER_MS = 12e4;
+var Guess = class {
+  #parts;
+  #alert;
+  #person;
+  #pressedAt;
+  #presses = [];
+  #confirmed = /* @__PURE__ */ new Set();
+  /** The presses that are being stored. */
+  #storing = Promise.resolve();
+  #isHeld = true;
+  #isSettled = false;
+  constructor(parts, alert, person, pressedAt, doubt) {
+    this.#parts = parts;
+    this.#alert = alert;
+    this.#person = person;
+    this.#pressedAt = pressedAt;
+    this.#follow(doubt).catch(console.error);
+  }
+  /** Return whether a further press of this person joins the guess. */
+  isOpenFor(person) {
+    return !this.#isSettled && person === this.#person && Date.now() - this.#pressedAt < LATEST_ANSWER_MS;
+  }
+  press(sos) {
+    const pressing = this.#storing.then(async () => {
+      this.#presses.push(await this.#alert.press(sos, this.#isHeld ? this.#pressedAt + ASK_MS : void 0));
+    });
+    this.#storing = pressing.catch(() => null);
+    return pressing;
+  }
+  /** Count the presses that the server has. */
+  note({ call, answer }) {
+    if (answer && this.#presses.some(({ given }) => isSos(call) && given.alert_id === call.given.alert_id)) {
+      this.#confirmed.add(call.given.alert_id);
+    }
+  }
+  /** Send the presses for the last person known, whatever the function says later. */
+  accept() {
+    this.#isSettled = true;
+    return this.#release();
+  }
+  async #follow({ answer, token }) {
+    const leftMs = Math.min(ASK_MS, this.#pressedAt + ASK_MS - Date.now());
+    if (await within(leftMs, answer) === void 0) await this.#release();
+    const person = await answer;
+    if (!person || person === this.#person || !this.isOpenFor(this.#person)) return this.accept();
+    this.#isSettled = true;
+    await this.#storing;
+    const attempt = this.#parts.outbox.lastAttempt;
+    await this.#handOver(person);
+    if (!this.#isHeld && token) await attempt?.then(() => this.#takeBack(token));
+  }
+  async #release() {
+    if (!this.#isHeld) return;
+    this.#isHeld = false;
+    await this.#storing;
+    await Promise.all(this.#presses.map((call) => this.#parts.outbox.release(call)));
+  }
+  /** Repeat the presses for their real person, with the positions and all-clears that have followed them. */
+  async #handOver(person) {
+    const { queue } = this.#parts.outbox;
+    const [{ subject, order = 0 }] = this.#presses;
+    const followers = queue.all(this.#person).filter((call) => call.subject === subject && !isSos(call) && Number(call.order) > order);
+    const calls = [...this.#presses, ...followers].sort((a, b) => Number(a.order) - Number(b.order));
+    await this.#parts.rehome(this.#alert, person);
+    for (const call of calls) await this.#alert.repeat(call);
+    await queue.remove(calls);
+  }
+  /** `news` covers only our own presses, so an alert that the last person has raised herself stays open. So does one that needs her code. */
+  async #takeBack(token) {
+    const given = { alert_id: this.#presses[0].given.alert_id, news: this.#confirmed.size || 1, said_at: this.#parts.time() };
+    await this.#parts.calls.call("cancel_sos", given, { token }).catch(() => null);
+  }
+};
+
 // clients/typescript/live.ts
 var SILENCE_MS = 6e4;
 var OPENING_MS = 2e3;
@@ -964,84 +1312,6 @@ async function* follow(http, auth, topic, { since, signal }, closed) {
     await sleep(backoffMs(failures), signal ?? closed);
   }
 }
-
-// clients/typescript/order.ts
-var LANES = ["sos", "answers", "watch", "rest"];
-var MOST_POINTS = { record_points: 1e3, record_alert_points: 100 };
-var FEWEST_POINTS = 10;
-var BATCH_MS = 3e3;
-var STUCK_AFTER = 3;
-var DEADLINES = ["watch_journey", "extend_watch"];
-var isSos = ({ name }) => name === "raise_sos";
-var isAllClear = ({ name }) => ALL_CLEARS.includes(name);
-var isPositions = ({ name, given }) => name in MOST_POINTS && Array.isArray(given.points);
-var isEndedBy = (call, end) => end.name === "end_journey" && DEADLINES.includes(call.name) && isSameId(call.given.journey_id, end.given.journey_id);
-var groupOf = (call) => isPositions(call) ? call.given.journey_id ?? call.name : call;
-function combined(first, calls, most) {
-  const points = [];
-  const batch = { call: { ...first, given: { ...first.given, points } }, parts: [] };
-  for (const call of calls.slice(-most).reverse()) {
-    const [own, room] = [call.given.points, most - points.length];
-    if (!room) break;
-    points.unshift(...own.slice(-room));
-    if (own.length > room) batch.split = { call, points: own.slice(0, -room) };
-    else batch.parts.push(call);
-  }
-  return batch;
-}
-var Order = class {
-  #passed = /* @__PURE__ */ new WeakSet();
-  #errors = /* @__PURE__ */ new WeakMap();
-  /** Maps a person and a function to the time at which their rate limit ends. */
-  #limitedUntil = /* @__PURE__ */ new Map();
-  #batchSize = 100;
-  laneOf(call) {
-    if (isPositions(call)) return this.#passed.has(call) ? "rest" : "watch";
-    if (isSos(call)) return "sos";
-    if (isAllClear(call) || call.name === "acknowledge_alert") return "answers";
-    return call.given.journey_id ? "watch" : "rest";
-  }
-  /** Return a lane's next request. `failed` has the groups that have failed in this round. */
-  next(lane, waiting, failed) {
-    const actions = waiting.filter((call) => !isPositions(call));
-    const own = waiting.filter((call) => this.laneOf(call) === lane && !failed.has(groupOf(call)));
-    const first = own.find((call) => {
-      const earlier = isPositions(call) ? actions : actions.slice(0, actions.indexOf(call));
-      return isSos(call) || !(this.#isLimited(call) || earlier.some((other) => this.#dependsOn(call, other)));
-    });
-    if (!first || !isPositions(first)) return first && { call: first, parts: [first] };
-    const track = own.filter((call) => groupOf(call) === groupOf(first));
-    if (lane === "watch") return { ...combined(first, track, FEWEST_POINTS), passed: track };
-    return combined(first, track, Math.min(this.#batchSize, MOST_POINTS[first.name]));
-  }
-  /** Update the rate limits, the error counts and the batch size after an attempt. */
-  note({ call, passed }, isFinal, error, tookMs) {
-    const { status = 0, retryAfter = 0 } = error instanceof SafeRouteError ? error : {};
-    if (status === 429) this.#limitedUntil.set(`${call.person} ${call.name}`, Date.now() + retryAfter * 1e3);
-    this.#errors.set(call, status === 429 ? STUCK_AFTER : status && (this.#errors.get(call) ?? 0) + 1);
-    if (passed) {
-      for (const each of isFinal ? passed : []) this.#passed.add(each);
-    } else if (isPositions(call)) {
-      const factor = isFinal ? Math.min(10, BATCH_MS / Math.max(1, tookMs)) : 0.25;
-      this.#batchSize = Math.max(FEWEST_POINTS, Math.floor(call.given.points.length * factor));
-    }
-  }
-  #isLimited({ person, name }) {
-    return Date.now() < (this.#limitedUntil.get(`${person} ${name}`) ?? 0);
-  }
-  /** Return whether a call must wait for an earlier one. Nothing waits for positions, which an overloaded server refuses first. */
-  #dependsOn(call, earlier) {
-    if (isSos(earlier)) return isAllClear(call) || ["end_journey", "record_alert_points"].includes(call.name);
-    if (isAllClear(call)) return isAllClear(earlier);
-    const ids = Object.keys(call.given).filter((field) => field.endsWith("_id") && call.given[field]);
-    if (!ids.length) return call.name === earlier.name;
-    if (!ids.some((field) => isSameId(call.given[field], earlier.given[field]))) return false;
-    if (!call.given.journey_id || earlier.name === "start_journey") return true;
-    if (isPositions(call)) return false;
-    if (isEndedBy(earlier, call)) return !this.#isLimited(earlier) && (this.#errors.get(earlier) ?? 0) < STUCK_AFTER;
-    return [call.name, "watch_journey"].includes(earlier.name) || [call, earlier].every(({ name }) => DEADLINES.includes(name));
-  }
-};
 
 // clients/typescript/queue.ts
 var DROPS_AT_ONCE = 10;
@@ -1225,6 +1495,8 @@ var Outbox = class {
   #listeners = [];
   /** @internal The first attempt of the newest SOS. It resolves after RETRY_MS at the latest, so that a retry can begin. */
   firstAttempt;
+  /** @internal Resolves when the newest attempt of an SOS has ended. */
+  lastAttempt;
   #timer;
   /** Sends what an earlier run has left, unless the app flushes first. */
   #start = setTimeout(() => this.wake());
@@ -1287,17 +1559,25 @@ var Outbox = class {
     await this.queue.load();
     await Promise.all((await this.#own()).filter(matches).map((call) => this.#change(call, changes)));
   }
-  /** @internal Queue a call whose person is known. */
+  /** @internal Queue a call whose person is known, and return the queue's copy. */
   async enqueue(made) {
     const [given, key] = [JSON.parse(JSON.stringify(made.given)), keyFor(made.name, made.given)];
     const call = { ...made, given, ...key && { key } };
     if (isSos(call)) {
-      await this.#press(call);
-      return;
+      await (call.heldUntil ? this.#storeSos(call) : this.#press(call));
+      return call;
     }
     await this.queue.add(call);
     if ((this.#isOffline || this.#havePositionsFailed) && isPositions(call)) this.#retryLater(true);
     else this.#sendSoon();
+    return call;
+  }
+  /** @internal Send an SOS that was held. */
+  async release(call) {
+    delete call.heldUntil;
+    if (!this.queue.actions(call.person).includes(call)) return;
+    this.#attempt(call);
+    await this.queue.store(call);
   }
   /** @internal Flush in the background. */
   wake() {
@@ -1315,7 +1595,15 @@ var Outbox = class {
     return field ? { ...given, ...id, [field]: given[field] ?? this.#parts.time() } : given;
   }
   async #press(call) {
-    const storing = [this.queue.add(call), this.#withdrawAllClears(call)];
+    const storing = this.#storeSos(call);
+    const attempt = this.#attempt(call);
+    await storing;
+    return { attempt };
+  }
+  #storeSos(call) {
+    return Promise.all([this.queue.add(call), this.#withdrawAllClears(call)]);
+  }
+  #attempt(call) {
     const sending = this.#send({ call, parts: [call] });
     this.firstAttempt = within(RETRY_MS, sending);
     this.#retryLater(true);
@@ -1324,8 +1612,7 @@ var Outbox = class {
       return answer ? answer : Promise.reject(error);
     });
     attempt.catch(() => null);
-    await Promise.all(storing);
-    return { attempt };
+    return attempt;
   }
   /** An SOS may join the earlier alert, and an all-clear that arrived afterwards would end both. */
   #withdrawAllClears({ person, subject }) {
@@ -1397,10 +1684,12 @@ var Outbox = class {
   async #send(batch) {
     const { call, parts, split } = batch;
     const began = Date.now();
-    const outcome = await this.#parts.calls.call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }, call.person).then(
+    const sending = this.#parts.calls.call(call.name, call.given, { idempotencyKey: call.key, retries: 0 }, call.person).then(
       (answer) => ({ call, answer, isFinal: true }),
       (error2) => ({ call, error: error2, isFinal: isRefusal(call, error2) })
     );
+    if (isSos(call)) this.lastAttempt = sending;
+    const outcome = await sending;
     const { error, isFinal } = outcome;
     this.#isOffline = !isFinal && !(error instanceof SafeRouteError && error.status);
     if (isPositions(call)) this.#havePositionsFailed = !isFinal;
@@ -1506,7 +1795,7 @@ var Walk = class extends Tracked {
       await this.enqueue("watch_journey", { ...checks, journey_id });
     });
   }
-  /** Change the checks that are named, and keep the others. Null turns a check off. */
+  /** Change the checks that are named. */
   watch(checks) {
     return this.queue("watch_journey", () => ({ ...checks, journey_id: this.id }));
   }
@@ -1576,24 +1865,33 @@ var SafeRoute = class {
   #closing = new AbortController();
   /** The newest SOS, until its first attempt has ended. Signing out waits for it, or the SOS would be left without a token. */
   #pressing;
+  #guess;
   constructor(url, options = {}) {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === void 0;
-    const storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
+    const ownStorage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : void 0);
+    const whose = async () => await this.auth.knownOwner() ?? (typeof options.token === "function" ? void 0 : null);
+    const fallback = defaultStorage(this.#http.url, whose);
+    const storage = ownStorage ?? fallback;
     this.#values = new Values(storage);
     this.#http.keepClockIn(this.#values);
     const wake = () => this.outbox.wake();
-    this.auth = new Auth(this.#http, storage, this.#values, options.token, { afterSignIn: wake, beforeSignOut: () => this.#pressing });
+    this.auth = new Auth(this.#http, storage, this.#values, options.token, {
+      afterSignIn: wake,
+      beforeSignOut: () => this.#beforeSignOut()
+    });
     this.#calls = new Calls(this.#http, this.auth);
     this.outbox = new Outbox({
       storage,
       values: this.#values,
       auth: this.auth,
       calls: this.#calls,
-      isShared: hasDatabase || options.storage !== void 0,
+      isShared: ownStorage !== void 0,
       time: () => this.time(),
       subjectOf: (call) => this.#subjectOf(call)
     });
+    this.outbox.onOutcome((outcome) => this.#guess?.note(outcome));
+    if (!ownStorage) this.outbox.onOutcome(fallback.note);
     globalThis.addEventListener?.("online", wake, { signal: this.#closing.signal });
   }
   /** Call a function now, as `call("safe_routes", {...})`. Throws SafeRouteError. */
@@ -1634,15 +1932,32 @@ var SafeRoute = class {
   }
   async #press(given) {
     const pressedAt = Date.now();
-    const person = await this.auth.requireOwner();
+    const { person, doubt } = await this.auth.requireIdentity(GLANCE_MS);
     const raised_at = this.time((pressedAt - Date.now()) / 1e3);
     const alert = this.#ownAlert(person);
     const usable = Object.entries(given ?? {}).filter(
       ([, value]) => value instanceof Date || /^(string|number|boolean)$/.test(typeof value)
     );
     const sos = Object.fromEntries(usable);
-    await alert.press({ raised_at, time_zone: timeZone(), ...sos.lon === void 0 && this.#waitingPosition(person), ...sos });
+    const presser = doubt ? this.#guessFor(alert, person, pressedAt, doubt) : alert;
+    await presser.press({ raised_at, time_zone: timeZone(), ...sos.lon === void 0 && this.#waitingPosition(person), ...sos });
     return alert;
+  }
+  #guessFor(alert, person, pressedAt, doubt) {
+    if (this.#guess?.isOpenFor(person)) return this.#guess;
+    const rehome = (moved, realPerson) => {
+      this.#subjects.delete(ownAlert(person));
+      this.#subjects.set(ownAlert(realPerson), moved);
+      return moved.belongTo(realPerson);
+    };
+    this.#guess = new Guess({ outbox: this.outbox, calls: this.#calls, time: () => this.time(), rehome }, alert, person, pressedAt, doubt);
+    return this.#guess;
+  }
+  /** Send her calls while the client has her token. Whoever signs out after a press has made it. */
+  #beforeSignOut() {
+    if (!this.#pressing && !this.#guess && !this.outbox.queue.size) return void 0;
+    const sending = Promise.resolve(this.#pressing).then(() => this.#guess?.accept());
+    return sending.then(() => within(SIGN_OUT_MS, this.outbox.flush())).catch(() => null);
   }
   /** Return the walk that was last started here, unless it is known to have ended. */
   async currentWalk() {

@@ -7,7 +7,8 @@ from typing import Any, Literal, Unpack
 from uuid import uuid4
 
 from saferoute_client.calls import SOS
-from saferoute_client.schemas import Fix, Sos
+from saferoute_client.order import Entry
+from saferoute_client.schemas import Fix
 from saferoute_client.storage import QueuedCall
 from saferoute_client.tracked import Tracked
 
@@ -51,16 +52,34 @@ class TrackedAlert(Tracked[Status]):
         known = [self.status or {}, *(call["given"] for call in self._queued())]
         return any(each.get("silent") for each in known)
 
-    def press(self, sos: Sos) -> None:
+    def press(self, sos: Mapping[str, Any], held_until: float | None = None) -> Entry:
         """Queue an SOS. Only the client calls this."""
         if self.status and self.status["ended_at"]:
             self._saved["status"] = None
         counted = self._news() + 1
         position = self._waiting_position() if sos.get("lon") is None else {}
         given = {**sos, **position, "alert_id": uuid4()}
-        self._parts.outbox.enqueue(self._saved["person"], SOS, given, self._subject)
+        entry = self._parts.outbox.enqueue(
+            self._saved["person"], SOS, given, self._subject, held_until
+        )
         self._save(counted=counted, error=None)
         self.announce()
+        return entry
+
+    def belong_to(self, person: str) -> None:
+        """Become the object of another person's presses. Only the client calls this."""
+        self._subject = own_alert(person)
+        self._saved = {"subject": self._subject, "person": person}
+
+    def repeat(self, call: QueuedCall) -> None:
+        """Make a call again that was queued for the wrong person. Only the client calls this."""
+        name, given = call["name"], call["given"]
+        if name == SOS:
+            self.press(given)
+            return
+        if "points" not in given:
+            given = {**given, "alert_id": self.id, "news": self._news()}
+        self._parts.outbox.enqueue(self._saved["person"], name, given, self._subject)
 
     async def record(self, **fix: Unpack[Fix]) -> None:
         """Send a position to her contacts. During a walk, `walk.record` does that too."""

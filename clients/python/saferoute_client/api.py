@@ -5,6 +5,7 @@ import contextlib
 import logging
 from collections.abc import AsyncGenerator, Callable
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Self, Unpack
 from uuid import uuid4
 
@@ -12,24 +13,28 @@ import httpx
 
 from saferoute_client.alert import TrackedAlert, own_alert
 from saferoute_client.auth import REFUSED_TOKEN, Auth
-from saferoute_client.calls import SOS, Calls
+from saferoute_client.calls import ALL_CLEARS, EMERGENCY_CALLS, SOS, Calls
 from saferoute_client.client import pause
 from saferoute_client.cursors import Cursor
+from saferoute_client.default_storage import ANYBODY, DefaultStorage
 from saferoute_client.errors import RefusedError, SafeRouteError
 from saferoute_client.events import watch_events
 from saferoute_client.functions import Functions
 from saferoute_client.guard import Guard
+from saferoute_client.guess import Guess
 from saferoute_client.messages import Message
 from saferoute_client.outbox import Outbox, Outcome
-from saferoute_client.provider import Token
+from saferoute_client.provider import GLANCE_S, Doubt, Token
 from saferoute_client.queue import Queue
 from saferoute_client.schemas import Checks, Sos, Trip
-from saferoute_client.storage import FileStorage, QueuedCall, Storage
+from saferoute_client.storage import QueuedCall, Storage
 from saferoute_client.tracked import Parts
 from saferoute_client.transport import Http
 from saferoute_client.values import Values
 from saferoute_client.walk import Walk
 
+_INVALID = (401, "PGRST301")
+"""The status and code of a token that the server cannot verify."""
 _LAST_ATTEMPT_S = 3
 SOS_S = 10
 """How long an SOS is tried before the client raises, if nothing else will send it."""
@@ -50,20 +55,26 @@ class SafeRoute(Functions):
         timeout_s: float = 15,
         transport: httpx.AsyncBaseTransport | None = None,
     ) -> None:
-        """`storage` keeps the session and the queue, by default only in memory.
+        """`storage` keeps the session and the queue.
 
+        Without one, the calls about alerts are kept in private files, and the rest in memory.
         `token` is an access token from elsewhere, or a function that gives the newest one.
         It replaces `auth.sign_in`. `timeout_s` limits each attempt.
         """
-        self._guard = Guard(is_inline=storage is None)
-        storage = FileStorage(":memory:") if storage is None else storage
-        self._values, self._queue = Values(storage, self._guard), Queue(storage, self._guard)
+        self._guard = values_guard = Guard(is_inline=False)
+        self._has_token_function = callable(token)
+        if storage is None:
+            storage = DefaultStorage(url, (*EMERGENCY_CALLS, *ALL_CLEARS), self._whose_calls)
+            values_guard = Guard(is_inline=True)
+        self._storage = storage
+        self._values, self._queue = Values(storage, values_guard), Queue(storage, self._guard)
         self._http = Http(url, self._values, api_key, timeout_s, transport)
         self.auth: Auth = Auth(
             self._http, self._values, token, lambda: self.outbox.wake(), self._before_sign_out
         )
         self._calls = Calls(self._http, self.auth)
         self._queue.load()
+        self._has_leftovers = bool(self._queue)
         self.outbox: Outbox = Outbox(
             self._queue, self._values, self.auth, self._calls, self.now, self._announce
         )
@@ -73,12 +84,13 @@ class SafeRoute(Functions):
         )
         self._is_entered = False
         self._last_sos: Outcome | None = None
+        self._guess: Guess | None = None
         self._walks: dict[str, Walk] = {}
         self._alerts: dict[str, TrackedAlert] = {}
 
     async def __aenter__(self) -> Self:
         """Resume sending what an earlier run has left in the queue."""
-        self._is_entered = True
+        self._is_entered, self._has_leftovers = True, False
         self.outbox.wake()
         return self
 
@@ -94,8 +106,9 @@ class SafeRoute(Functions):
             await self._http.close()
             return
         try:
-            person = self.auth.owner()
-            await self._insist(lambda: not self._queue.all(person))
+            if self._guess:
+                await self._guess.wait(is_closing=True)
+            await self._insist(self._has_sent_all)
             if self._guard.is_stuck:
                 await asyncio.to_thread(self._guard.await_late_work)
         finally:
@@ -103,9 +116,8 @@ class SafeRoute(Functions):
             await self.auth.close()
             await self._http.close()
             self._log_waiting_sos()
-        if names := ", ".join(sorted(self._queue.only_in_memory())):
-            logger.error("[client.calls_lost] Gave up unconfirmed calls of %s. Repeat them.", names)
-        self._check_sos(is_unsent=SOS in self._queue.only_in_memory())
+        self._log_lost_calls()
+        self._check_sos(is_unsent=SOS in self._queue.at_risk())
 
     async def start_walk(self, trip: Trip, **checks: Unpack[Checks]) -> Walk:
         """Start a walk and its watch. Return as soon as both calls are stored."""
@@ -126,11 +138,17 @@ class SafeRoute(Functions):
         raises in the same cases. The SOS then stays queued.
         """
         given["raised_at"] = given.get("raised_at") or self.time()
-        person = await self.auth.require_owner()
-        alert = self._own_alert(person)
-        alert.press(given)
+        found = await self.auth.require_identity(GLANCE_S)
+        if isinstance(found, Doubt):
+            alert = self._own_alert(found.person)
+            self._guess_for(alert, found).press(given)
+        else:
+            alert = self._own_alert(found)
+            alert.press(given)
         if not self._is_entered:
-            await self._await_sos(person)
+            if self._guess:
+                await self._guess.wait()
+            await self._await_sos(alert)
         return alert
 
     def current_walk(self) -> Walk | None:
@@ -194,24 +212,53 @@ class SafeRoute(Functions):
         """Return the server's time after so many seconds, for arguments such as `expected_at`."""
         return (self.now() + timedelta(seconds=seconds)).isoformat()
 
-    async def _await_sos(self, person: str) -> None:
-        await self._insist(lambda: not self._has_sos(person))
+    def _resume(self) -> None:
+        if self._has_leftovers:
+            self._has_leftovers = False
+            self.outbox.wake()
+
+    def _whose_calls(self) -> str | None:
+        """Until a token function has answered, anybody's SOS may be this client's."""
+        return self.auth.owner() or (ANYBODY if self._has_token_function else None)
+
+    def _has_sent_all(self) -> bool:
+        person = self._whose_calls()
+        return not (self._queue if person == ANYBODY else self._queue.all(person))
+
+    def _guess_for(self, alert: TrackedAlert, doubt: Doubt) -> Guess:
+        def rehome(person: str) -> None:
+            del self._alerts[own_alert(doubt.person)]
+            self._alerts[own_alert(person)] = alert
+            alert.belong_to(person)
+
+        if not (self._guess and self._guess.is_open_for(doubt.person)):
+            self._guess = Guess(self._parts, alert, doubt, rehome)
+        return self._guess
+
+    async def _await_sos(self, alert: TrackedAlert) -> None:
+        await self._insist(lambda: not self._has_sos(alert.person))
         self._log_waiting_sos()
-        self._check_sos(is_unsent=self._has_sos(person) and SOS in self._queue.only_in_memory())
+        self._check_sos(is_unsent=self._has_sos(alert.person) and SOS in self._queue.at_risk())
 
     async def _before_sign_out(self) -> None:
-        await self.outbox.insist(lambda: not self._has_sos(self.auth.owner()), _LAST_ATTEMPT_S)
+        if self._guess:
+            self._guess.accept()  # Whoever signs out after a press has made it.
+        await self.outbox.insist(lambda: not self._queue.all(self.auth.owner()), _LAST_ATTEMPT_S)
         self._log_waiting_sos()
 
     def _must_keep_trying(self) -> bool:
-        return SOS in self._queue.only_in_memory()
+        return SOS in self._queue.at_risk()
 
     async def _insist(self, is_done: Callable[[], bool]) -> None:
-        """Try for a few seconds, and longer for an SOS that is only in memory."""
+        """Try for a few seconds, and longer for an SOS that no later run may send."""
         await self.outbox.insist(is_done, _LAST_ATTEMPT_S)
         await self.outbox.insist(
             lambda: is_done() or not self._must_keep_trying(), SOS_S - _LAST_ATTEMPT_S
         )
+
+    def _log_lost_calls(self) -> None:
+        if names := ", ".join(sorted(self._queue.at_risk())):
+            logger.error("[client.calls_lost] Gave up unconfirmed calls of %s. Repeat them.", names)
 
     def _log_waiting_sos(self) -> None:
         if self._has_sos(self.auth.owner()):
@@ -249,8 +296,15 @@ class SafeRoute(Functions):
         return self._walk(subject, call["person"]) if is_walk else self._alerts.get(subject)
 
     def _settle(self, outcome: Outcome) -> None:
+        error = outcome.error
+        is_forged = isinstance(error, SafeRouteError) and (error.status, error.code) == _INVALID
+        if isinstance(self._storage, DefaultStorage) and (is_forged or outcome.is_final):
+            person = outcome.call["person"]
+            self._guard.write(partial(self._storage.set_trusted, person, not is_forged))
         if outcome.call["name"] == SOS:
             self._last_sos = outcome
+            if self._guess:
+                self._guess.note(outcome)
         if outcome.is_final and (subject := self._subject_of(outcome.call)):
             subject.settle(outcome)
 

@@ -10,7 +10,7 @@ from typing import Any, Unpack
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.guard import FIRST_READ_S
 from saferoute_client.listeners import notify
-from saferoute_client.provider import Provider, Token, subject_of
+from saferoute_client.provider import ASK_S, Doubt, Provider, Token, subject_of
 from saferoute_client.schemas import CodesForm, SignInForm, SignUpForm, Tokens
 from saferoute_client.transport import Http, retrying
 from saferoute_client.values import Values
@@ -42,7 +42,7 @@ class Auth:
     ) -> None:
         self._http = http
         self._values = values
-        self._provider = None if given is None else Provider(given, values)
+        self._provider = None if given is None else Provider(given, values, on_sign_in)
         self._listeners: list[Callable[[str | None], object]] = []
         self._last_access: str | None = None  # An SOS uses it if the storage is erased.
         self._announced: str | None = None
@@ -82,9 +82,12 @@ class Auth:
     async def sign_out(self) -> bool:
         """Forget the session, the walk and the alert, and return whether the storage has too.
 
-        A waiting SOS is first tried for a few seconds. Queued calls then wait for her next sign-in.
+        Her queued calls are first tried for a few seconds. The rest wait for her next sign-in.
         """
+        leaving = self.owner()
         await self._before_sign_out()
+        if leaving and self.owner() not in (None, leaving):
+            return True  # The next person has signed in meanwhile.
         session = self._session()
         if self._provider:
             self._provider.forget()
@@ -119,20 +122,26 @@ class Auth:
 
     async def ask_owner(self) -> str | None:
         """Return the owner, after asking a token function."""
-        return await self._provider.owner() if self._provider else self.owner()
+        found = await self._identify(ASK_S)
+        return found.person if isinstance(found, Doubt) else found
 
     async def require_owner(self) -> str:
         """Return the person to whom a new call belongs. Raises SafeRouteError if there is none."""
+        found = await self.require_identity(ASK_S)
+        return found.person if isinstance(found, Doubt) else found
+
+    async def require_identity(self, patience_s: float) -> str | Doubt:
+        """Return the owner, or a doubt if a token function takes longer than `patience_s`."""
         until = time.monotonic() + FIRST_READ_S
-        while not (person := await self.ask_owner()):
+        while not (found := await self._identify(patience_s)):
             if self._provider or self._values.knows("session"):
                 raise SafeRouteError(401, "SR001", "Nobody is signed in.")
             if time.monotonic() > until:
                 raise SafeRouteError(0, "", "The storage of this device cannot be read.")
             await asyncio.sleep(0.25)
         if self._provider:
-            self._provider.confirm(person)
-        return person
+            self._provider.confirm(found.person if isinstance(found, Doubt) else found)
+        return found
 
     async def token(self, refused: str | None = None) -> str | None:
         """Return an access token that is not the refused one, or None if nobody is signed in."""
@@ -194,6 +203,9 @@ class Auth:
         if self._renewal is not None and not self._renewal.done():
             self._renewal.cancel()
             await asyncio.gather(self._renewal, return_exceptions=True)
+
+    async def _identify(self, patience_s: float) -> str | Doubt | None:
+        return await self._provider.identify(patience_s) if self._provider else self.owner()
 
     def _last_token(self) -> str | None:
         if self._provider:

@@ -15,4 +15,8 @@ class Functions:
         self, name: str, given: Mapping[str, Any] | None = None, **options: Unpack[CallOptions]
     ) -> Any:
         """Call a function now, as `call("safe_routes", {...})`. Raises SafeRouteError."""
+        self._resume()
         return await self._calls.call(name, given or {}, **options)
+
+    def _resume(self) -> None:
+        """Send what an earlier run has left, for a program that does not use `async with`."""

@@ -7,6 +7,7 @@ from typing import Any
 
 from saferoute_client.calls import ALL_CLEARS, SOS
 from saferoute_client.errors import SafeRouteError
+from saferoute_client.provider import ASK_S
 from saferoute_client.storage import QueuedCall
 
 _MOST_POINTS = {"record_points": 1000, "record_alert_points": 100}
@@ -124,9 +125,12 @@ class Order:
             self._batch_size = max(_FEWEST_POINTS, int(len(batch.call["given"]["points"]) * factor))
 
     def _may_go(self, entry: Entry, actions: list[Entry]) -> bool:
+        if entry.name == SOS:
+            # A clock that has stepped back must not hold an SOS for longer.
+            return not 0 < entry.call.get("held_until", 0) - time.time() <= ASK_S
         earlier = actions if entry.is_positions else actions[: actions.index(entry)]
         is_held = self._is_limited(entry) or any(self._depends(entry, each) for each in earlier)
-        return entry.name == SOS or not is_held
+        return not is_held
 
     def _is_limited(self, entry: Entry) -> bool:
         return time.monotonic() < self._limited_until.get((entry.call["person"], entry.name), 0)

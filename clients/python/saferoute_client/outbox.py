@@ -5,6 +5,7 @@ import contextlib
 import random
 import re
 import time
+from collections import Counter
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -70,6 +71,7 @@ class Outbox:
         self._drains: dict[Lane, asyncio.Task[bool]] = {}
         self._tasks: set[asyncio.Task[Any]] = set()
         self._first_attempt: asyncio.Task[None] | None = None
+        self._sos_attempts: Counter[str] = Counter()
         self._timer: asyncio.Task[None] | None = None
         self._is_offline = self._have_positions_failed = False
         self._failures = self._skips = 0
@@ -93,23 +95,42 @@ class Outbox:
         self.enqueue(await self._auth.require_owner(), name, given, subject)
 
     def enqueue(
-        self, person: str, name: str, given: Mapping[str, Any], subject: str | None
-    ) -> None:
+        self,
+        person: str,
+        name: str,
+        given: Mapping[str, Any],
+        subject: str | None,
+        held_until: float | None = None,
+    ) -> Entry:
         """Queue a call whose person is known. Only the client calls this."""
         if name == SOS and self.is_closed:
             raise SafeRouteError(0, "", "The SOS was not sent, because the client is closed.")
         key = key_for(name, given)
-        entry = self._queue.add(
-            QueuedCall(name=name, given=plain(given), person=person, key=key, subject=subject)
-        )
+        call = QueuedCall(name=name, given=plain(given), person=person, key=key, subject=subject)
+        if held_until:
+            call["held_until"] = held_until
+        entry = self._queue.add(call)
         self.retry_later()
         is_failing = self._is_offline or self._have_positions_failed
         if name == SOS:
-            self._first_attempt = self._start(self._send_sos(entry))
+            if not held_until:
+                self._first_attempt = self.start(self._send_sos(entry))
             self._withdraw_all_clears(person, subject)
         # While sending fails, a round for each position costs ever more, and defeats the backoff.
         elif not (self.is_closed or (is_failing and entry.is_positions)):
-            self._start(self._send_all())
+            self.start(self._send_all())
+        return entry
+
+    def release(self, entry: Entry) -> None:
+        """Send an SOS that was held. Only the client calls this."""
+        entry.call.pop("held_until", None)
+        if entry in self._queue.actions(entry.call["person"]):
+            self._first_attempt = self.start(self._send_sos(entry))
+
+    async def await_sos_attempts(self, person: str) -> None:
+        """Wait until no SOS of this person is on its way. Only the client calls this."""
+        while self._sos_attempts[person]:
+            await asyncio.sleep(0.02)
 
     async def flush(self) -> bool:
         """Try to send everything now, and return whether nothing is left."""
@@ -146,7 +167,7 @@ class Outbox:
     def wake(self) -> None:
         """Flush in the background."""
         if not self.is_closed:
-            self._start(self.flush())
+            self.start(self.flush())
 
     async def close(self) -> None:
         """Stop sending. Queued calls stay in the storage."""
@@ -166,7 +187,8 @@ class Outbox:
         entry.call["given"] = {**entry.call["given"], **changes}
         self._queue.store(entry)
 
-    def _start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
+    def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
+        """Run work in the background until the client closes. Only the client calls this."""
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
@@ -176,14 +198,14 @@ class Outbox:
         """Keep flushing in the background. Only the client calls this."""
 
         async def retry() -> None:
-            # Another client may leave calls in a durable storage.
-            while self._queue or self._queue.is_durable:
+            # Another client may leave calls in the app's storage.
+            while self._queue or self._queue.is_resumed:
                 await asyncio.sleep(_RETRY_S * (1 - random.random() / 3))  # noqa: S311
-                self._start(self._flush(is_skipped=self._skips > 0))
+                self.start(self._flush(is_skipped=self._skips > 0))
                 self._skips -= 1
 
         if (self._timer is None or self._timer.done()) and not self.is_closed:
-            self._timer = self._start(retry())
+            self._timer = self.start(retry())
 
     def _withdraw_all_clears(self, person: str, subject: str | None) -> None:
         """Drop the all-clears, which would end both the earlier alert and an SOS that joins it."""
@@ -200,13 +222,13 @@ class Outbox:
 
     async def _send_sos(self, entry: Entry) -> None:
         if await self._send(Batch(entry, entry.call, [entry])):
-            self._start(self._send_all())
+            self.start(self._send_all())
 
     async def _send_all(self) -> None:
         running = []
         for lane in Lane:
             if lane not in self._drains or self._drains[lane].done():
-                self._drains[lane] = self._start(self._drain(lane))
+                self._drains[lane] = self.start(self._drain(lane))
             running.append(drain := self._drains[lane])
             # A request that hangs keeps its lane, but the next lane does not wait for its timeout.
             await asyncio.wait([drain], timeout=_RETRY_S)
@@ -237,6 +259,7 @@ class Outbox:
     async def _send(self, batch: Batch) -> bool:
         """Make one attempt, and return whether the call has left the queue."""
         call, began = batch.call, time.monotonic()
+        self._sos_attempts[call["person"]] += call["name"] == SOS
         try:
             answer = await self._calls.call(
                 call["name"], call["given"], call["person"], idempotency_key=call["key"], retries=0
@@ -244,6 +267,8 @@ class Outbox:
             outcome = Outcome(call, True, answer)
         except Exception as error:  # The app's token function may raise anything.
             outcome = Outcome(call, _is_refusal(call, error), error=error)
+        finally:
+            self._sos_attempts[call["person"]] -= call["name"] == SOS
         self._is_offline = not outcome.is_final and getattr(outcome.error, "status", 0) == 0
         if batch.first.is_positions:
             self._have_positions_failed = not outcome.is_final

@@ -8,6 +8,7 @@ from operator import attrgetter
 from typing import Any
 
 from saferoute_client.calls import SOS
+from saferoute_client.default_storage import DefaultStorage
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.guard import Guard
 from saferoute_client.order import Entry
@@ -40,7 +41,9 @@ class Queue:
         self.counts: Counter[str | None] = Counter()
         """How many calls of each walk or alert are waiting."""
         self.is_loaded = False
-        self.is_durable = not (isinstance(storage, FileStorage) and storage.is_in_memory)
+        is_in_memory = isinstance(storage, FileStorage) and storage.is_in_memory
+        self.is_resumed = not (is_in_memory or isinstance(storage, DefaultStorage))
+        """Whether the app has chosen a durable storage, and so is expected to run again."""
 
     def __len__(self) -> int:
         return len(self._entries)
@@ -53,10 +56,10 @@ class Queue:
         """Return a person's calls other than positions, oldest first."""
         return _of(person, self._actions)
 
-    def only_in_memory(self) -> set[str]:
-        """Return the names of anybody's calls that a restart would lose, except positions."""
-        lost = self._actions & self._unstored if self.is_durable else self._actions
-        return {entry.name for entry in lost}
+    def at_risk(self) -> set[str]:
+        """Return the names of this client's calls that no later run may send, except positions."""
+        risked = self._actions & self._unstored if self.is_resumed else self._actions
+        return {entry.name for entry in risked if entry.is_made_here}
 
     def add(self, call: QueuedCall) -> Entry:
         """Append a call."""

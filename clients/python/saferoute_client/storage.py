@@ -30,6 +30,8 @@ class QueuedCall(TypedDict):
     """The Idempotency-Key of every attempt."""
     subject: str | None
     """The walk or alert that made the call."""
+    held_until: NotRequired[float]
+    """An SOS is not sent before this time, while the token function may name another person."""
 
 
 class Storage(Protocol):

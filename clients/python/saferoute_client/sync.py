@@ -1,20 +1,24 @@
 """The client for programs without `await`. It runs `SafeRoute` on an event loop in a thread."""
 
 import asyncio
+import atexit
+import contextlib
 import inspect
 import os
 import threading
+import weakref
 from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache, partial
 from typing import Any, Self
 
+from saferoute_client.alert import TrackedAlert
 from saferoute_client.api import SOS_S, SafeRoute
 from saferoute_client.auth import Auth
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.listeners import notify
 from saferoute_client.outbox import Outbox
-from saferoute_client.provider import Token
+from saferoute_client.provider import Token, in_thread
 from saferoute_client.tracked import Tracked
 
 
@@ -65,15 +69,39 @@ class _Confirming(SafeRoute):
         """Close, and also raise SafeRouteError if that gives up a call such as an all-clear."""
         was_closed = self.outbox.is_closed
         await super().close()
-        if not was_closed and (names := ", ".join(sorted(self._queue.only_in_memory()))):
+        if not was_closed and (names := ", ".join(sorted(self._queue.at_risk()))):
             raise SafeRouteError(0, "", f"The server has not confirmed {names}. Try again.")
 
-    def _must_keep_trying(self) -> bool:
-        return bool(self._queue.only_in_memory())
+    async def send_before_exit(self) -> None:
+        """Try the queue as `close` would. The client stays open, because threads may still run."""
+        if not self.outbox.is_closed and self._queue.all(self.auth.owner()):
+            await self._insist(self._has_sent_all)
+            self._log_lost_calls()
 
-    async def _await_sos(self, person: str) -> None:
-        await self.outbox.insist(lambda: not self._has_sos(person), SOS_S)
-        self._check_sos(is_unsent=self._has_sos(person))
+    def _must_keep_trying(self) -> bool:
+        return bool(self._queue.at_risk())
+
+    async def _await_sos(self, alert: TrackedAlert) -> None:
+        await self.outbox.insist(lambda: not self._has_sos(alert.person), SOS_S)
+        self._check_sos(is_unsent=self._has_sos(alert.person))
+
+
+@cache
+def _clients_of(process_id: int) -> weakref.WeakSet[_Confirming]:
+    """Return a process's clients. A program that has not closed them still sends their queues."""
+    clients: weakref.WeakSet[_Confirming] = weakref.WeakSet()
+
+    async def send() -> None:
+        await asyncio.gather(*(client.send_before_exit() for client in clients))
+
+    def at_exit() -> None:
+        if clients and os.getpid() == process_id:
+            _run(send)
+
+    # By the time of `atexit`, asyncio's executor has stopped, and no host name can be looked up.
+    with contextlib.suppress(RuntimeError):  # The program is ending already.
+        getattr(threading, "_register_atexit", atexit.register)(at_exit)
+    return clients
 
 
 class Blocking:
@@ -108,9 +136,10 @@ class SyncSafeRoute(Blocking):
 
     def __init__(self, url: str, *, token: Token | None = None, **options: Any) -> None:
         """Take the options of `SafeRoute`. A `token` function may block."""
-        given: Any = partial(asyncio.to_thread, token) if callable(token) else token
+        given: Any = partial(in_thread, token) if callable(token) else token
         super().__init__(_Confirming(url, token=given, **options))
-        if options.get("storage") is not None:
+        _clients_of(os.getpid()).add(self._inner)
+        if options.get("storage") is not None or self._inner._has_leftovers:
             _run(self._inner.outbox.wake)
 
     def __enter__(self) -> Self:

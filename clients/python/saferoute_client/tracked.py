@@ -55,6 +55,11 @@ class Tracked(ABC, Generic[Status]):
         self._saved: dict[str, Any] = self._stored() or new
 
     @property
+    def person(self) -> str | None:
+        """The id of the person in whose name its calls are sent."""
+        return self._saved.get("person")
+
+    @property
     def status(self) -> Status | None:
         """The server's last answer, or None before the first."""
         return self._saved.get("status")

@@ -13,7 +13,7 @@ import httpx
 from common.settings import settings
 from ops.cli.demo.mail import Mail, Message
 from ops.shared.errors import OperatorError
-from saferoute_client import SafeRoute, SafeRouteError
+from saferoute_client import FileStorage, SafeRoute, SafeRouteError
 
 PHONES = {"Robin": "+442079460101", "Sam": "+442079460102"}
 
@@ -25,7 +25,9 @@ class Person:
         self, name: str, url: str, mail: Mail, transport: httpx.AsyncBaseTransport | None = None
     ) -> None:
         self.name, self.phone = name, PHONES[name]
-        self.api = SafeRoute(url, timeout_s=30, transport=transport)
+        # An SOS of an interrupted demo must not be sent by the next one.
+        storage = FileStorage(":memory:")
+        self.api = SafeRoute(url, storage=storage, timeout_s=30, transport=transport)
         self._mail = mail
 
     async def __aenter__(self) -> Self:

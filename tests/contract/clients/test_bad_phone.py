@@ -92,6 +92,17 @@ async def test_signing_out_at_once_does_not_stop_an_sos(phone: Phone) -> None:
     await asyncio.to_thread(eventually, phone.alerts)
 
 
+async def test_signing_out_first_sends_what_is_waiting(phone: Phone) -> None:
+    await phone.do("start", **TRIP)
+    await phone.do("received", what="walk")
+    phone.network.set("lost request")
+    await phone.do("arrive")
+    await phone.has_tried("end_journey", "lost request")
+    phone.network.set()
+    await phone.do("sign_out")
+    assert phone.elsewhere.call("my_watches") == []
+
+
 async def test_a_retry_is_not_sent_for_the_next_person(phone: Phone) -> None:
     phone.network.set(raise_sos="hang")
     await phone.do("begin_call", name="raise_sos")

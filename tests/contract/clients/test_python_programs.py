@@ -2,6 +2,8 @@
 
 import asyncio
 import sqlite3
+import subprocess
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
@@ -107,6 +109,16 @@ def test_a_script_hears_of_an_all_clear_that_is_given_up(
     with pytest.raises(SafeRouteError, match="resolve_alert"):
         api.close()
     assert "[client.calls_lost]" in caplog.text
+
+
+def test_a_script_that_never_closes_its_client_still_sends_its_last_call(cast: Cast) -> None:
+    script = """if True:
+        import sys, saferoute_client
+        saferoute_client.SyncSafeRoute(sys.argv[1], token=sys.argv[2]).sos().resolve()
+    """
+    url = cast.town.api.url.replace("127.0.0.1", "localhost")
+    subprocess.run([sys.executable, "-c", script, url, cast.token], check=True, timeout=PATIENCE_S)
+    assert [alert["state"] for alert in cast.call("my_alerts")] == ["resolved"]
 
 
 def test_a_missing_folder_is_created(tmp_path: Path) -> None:
