@@ -30,6 +30,8 @@ _PATTERNS = [
         r"[\w.+%-]{1,64}@[\w-]{1,63}(?:\.[\w-]{1,63})+",
         # Tokens, keys, digests, identifiers of people, geometries in hexadecimal.
         r"(?=[\w-]{0,64}\d)[\w-]{32,}(?:\.[\w-]+)*",
+        # One link token in 2,000 has no digit.
+        r"(?<=#)[\w-]{43}|\b[a-z]{43}\b",
         r"\beyj[\w-]{8,}(?:\.[\w-]+)*",
         # Coordinates with three or more decimals (about a hundred metres).
         r"(?<![\w.])[-+]?\d{1,3}\.\d{3,}",

@@ -35,7 +35,7 @@ def test_the_page_has_its_texts_in_every_language(page, database) -> None:
 def test_the_link_shows_and_acknowledges_the_alert(client, database) -> None:
     alert = Alert(client, database)
     token = alert.link.partition("#")[2]
-    assert re.fullmatch(r"[A-Za-z0-9_-]{43}", token)
+    assert re.fullmatch(r"[A-Za-z0-9]{43}", token)
     assert "/alert#" in alert.link
 
     def call(name: str) -> httpx.Response:
