@@ -1,5 +1,8 @@
 """What people write during an alert is on the contacts' page, without secrets or our own words."""
 
+import re
+from urllib.parse import quote
+
 import pytest
 
 from tests.evenings.family import Family, read_by
@@ -136,6 +139,14 @@ def test_our_own_words_and_links_are_neither_obeyed_nor_shown(family, form):
     assert len(shown) == 4
     assert max(map(len, shown)) < 20, shown
     assert family.page(family.bea)["state"] == "active"
+
+
+def test_a_link_that_a_mail_gateway_has_encoded_is_not_shown(family):
+    [link] = re.findall(r"\S+/alert#\S+", read_by("Mum", family.oversleep()))
+    wrapped = f"https://links.example/?url={quote(link, safe='')}"
+    for changed in (link.replace("#", "%23"), wrapped, quote(wrapped, safe=":/?=")):
+        family.text(family.mum, f"look {changed}")
+    assert set(words(family, "contact_messages")) == {"look …"}
 
 
 @pytest.mark.parametrize("form", ["Liked “{}”", 'Liked "{}"', "{}"])

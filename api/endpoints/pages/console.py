@@ -21,6 +21,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, Response
 from starlette.routing import Route
 
+from api.endpoints.pages.encoded_links import EncodedLinks
 from api.endpoints.pages.files import FOLDER, WebFiles, web_files
 from common import languages
 
@@ -63,6 +64,7 @@ def pages(
     templates.globals.update(policies={"terms": terms_url, "privacy": privacy_url})
     templates.globals.update(languages=languages.read("language"))
     return [
+        EncodedLinks((*NAMES, *CONSOLE)),
         *(_page(name, _render(templates, name), outside) for name in (*NAMES, *CONSOLE)),
         _service_worker(files),
         files.route(),

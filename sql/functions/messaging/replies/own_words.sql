@@ -4,7 +4,9 @@ set search_path = core, public, pg_temp
 as $$
 declare
     -- This is one of our links, even if it is cut short, or a whole token. A map's link may have long words too.
-    v_private_link constant text := '(https?://\S*)?/(alert|check-in|watch|contact|safety)(\?home)?#[\w-]{20,}'
+    -- A link that a mail gateway has percent-encoded still opens.
+    v_private_link constant text := '(https?://\S*)?(/|%(25)*2[Ff])(alert|check-in|watch|contact|safety)'
+        '((\?|%(25)*3[Ff])home)?(#|%(25)*23)[\w-]{20,}'
         '|(https?://\S*#|(?<![^\s("“#]))[\w-]{43}(?![\w-])';
     v_quotation text;
     v_start integer;
