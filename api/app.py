@@ -28,7 +28,7 @@ from api.endpoints.redis_nodes import redis_nodes
 from api.endpoints.reports import Reports
 from api.endpoints.tiles import Tiles
 from api.endpoints.trackers.endpoint import Track
-from api.http import cors
+from api.http.cors import Cors
 from api.http.log_middleware import RequestLogMiddleware
 from api.http.responses import exception_handlers
 from api.openapi.endpoint import Description
@@ -101,8 +101,7 @@ def create_app(settings: Settings, backend: Backend, events: Events) -> Starlett
         from api.monitoring.telemetry import Traced
 
         middleware.append(Middleware(Traced, servers, settings.otlp_endpoint))
-    if settings.cors_origins:
-        middleware.append(cors.allowing(settings.cors_origins))
+    middleware.append(Middleware(Cors, settings.cors_origins))
     middleware.append(Middleware(RequestLogMiddleware, backend.log))
 
     @contextlib.asynccontextmanager

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import httpx
 import pytest
 
+from tests.contract.sent_alert import Alert
 from tests.support.postgres import Primary
 from tests.support.serving import Api, bearer, serve
 
@@ -114,6 +115,21 @@ def test_no_origin_is_allowed_by_default(client: httpx.Client) -> None:
         ),
     ):
         assert not [name for name in answer.headers if name.startswith("access-control")]
+
+
+def test_any_page_may_press_the_button_of_an_alert(client, open_client, database) -> None:
+    asked = {
+        "Access-Control-Request-Method": "POST",
+        "Access-Control-Request-Headers": "content-type",
+    }
+    for each in (client, open_client):
+        answer = each.options("/rpc/acknowledge_by_link", headers={"Origin": OTHER, **asked})
+        assert (answer.status_code, answer.headers["access-control-allow-origin"]) == (200, "*")
+    alert = Alert(client, database)
+    body = {"token": alert.link.partition("#")[2]}
+    answer = client.post("/rpc/acknowledge_by_link", json=body, headers={"Origin": OTHER})
+    assert answer.headers["access-control-allow-origin"] == "*"
+    assert alert.state() == "acknowledged"
 
 
 @pytest.mark.parametrize("path", ["/rpc/rows", "/rpc/nosuch", "/nowhere"])
