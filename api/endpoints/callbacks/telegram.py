@@ -8,7 +8,7 @@ import logging
 from typing import Annotated, Any
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import AliasChoices, BaseModel, Field
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
@@ -32,7 +32,8 @@ class _Chat(BaseModel):
 
 class _Message(BaseModel):
     chat: _Chat
-    text: str = ""
+    text: Annotated[str, Field(validation_alias=AliasChoices("text", "caption"))] = ""
+    """The words under a photo, video or file arrive as its caption."""
 
 
 class _Press(BaseModel):

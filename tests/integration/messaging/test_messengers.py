@@ -78,6 +78,9 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
     assert alarm["markup"] is None
     [button] = alarm["buttons"]
     assert "can read your message" in bot.write(42, "ok \0 maybe").json()["text"]
+    assert "can read your message" in bot.send_photo(42, "Her bag lies here").json()["text"]
+    passed_on = "select from core.alert_events where alert_id = %s and content::text ~ 'Her bag'"
+    assert workers.db.execute(passed_on, [alert_id]).rowcount == 1
     assert "no alarm" in bot.press(43, button["callback_data"]).json()["text"]
     assert state(workers, alert_id) == "active"
     for _ in range(2):
