@@ -119,6 +119,8 @@ class RedisNode:
     def configure(self, password: str, options: Mapping[str, str] = OPTIONS) -> bool:
         """Write the settings, which apply from the next start. Return whether they changed."""
         self.data.mkdir(parents=True, exist_ok=True)
+        # Redis gives its files the process's umask, and they hold sessions and positions.
+        self.data.chmod(0o700)
         if os.geteuid() == 0:
             shutil.chown(self.data, "redis", "redis")
         if self.own_file:

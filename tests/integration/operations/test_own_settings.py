@@ -21,6 +21,13 @@ from tests.support.postgres import OPTIONS
 from tests.support.waiting import wait_for
 
 
+def test_other_users_cannot_enter_the_folder_of_redis(tmp_path) -> None:
+    (tmp_path / "old").mkdir(mode=0o755)
+    for name in ("old", "new"):
+        RedisNode(tmp_path / name, 1, None).configure("password")
+        assert (tmp_path / name).stat().st_mode & 0o777 == 0o700
+
+
 def test_postgres_reads_the_operators_file_last(
     cluster_directory: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
