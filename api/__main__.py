@@ -21,7 +21,7 @@ from api.shared.errors import RequestError
 from api.streams.events import Events
 from common.providers import providers_file
 from common.security import tls
-from common.settings import Settings, settings
+from common.settings import Settings, faults, settings
 from common.system import heap, logs
 
 
@@ -75,12 +75,12 @@ def main() -> None:
     logs.configure()
     heap.keep_no_large_blocks()  # Hashing a password takes a block of 19 MiB.
     known = settings()
+    faults.log(providers_file.all_faults(known))
     if sys.argv[1:] == ["sos"]:
         known = alarm_lane.LaneSettings.model_construct(known.model_fields_set, **dict(known))
         alarm_lane.raise_own_priority()
     check_connections(known)
     tls.check(known)
-    providers_file.check(known)
     check_ports(known, "api")
     uvloop.run(_serve(known))
 

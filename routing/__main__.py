@@ -19,7 +19,7 @@ import uvloop
 from prometheus_client import Gauge, start_http_server
 
 from common.graphs import processor
-from common.settings import Settings, settings
+from common.settings import Settings, faults, settings
 from common.system import logs
 from routing.backoff import Backoff
 from routing.keeper import Keeper
@@ -76,6 +76,7 @@ def _run(known: Settings, busy_with: c_int, crashes: Backoff) -> bool:
 def main() -> None:
     """Serve on the configured socket until SIGTERM or SIGINT."""
     logs.configure()
+    faults.log(settings().faults)
     if notice := processor.notice():
         logger.warning("[routing.slow_processor] %s", notice)
     Gauge(

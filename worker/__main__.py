@@ -18,7 +18,7 @@ from celery.exceptions import CPendingDeprecationWarning
 
 from common.providers import providers_file
 from common.security import tls
-from common.settings import settings
+from common.settings import faults, settings
 from common.system import logs
 from worker.app import QUEUES, app, transport_options
 from worker.channels import telemetry
@@ -30,7 +30,7 @@ def main(words: list[str]) -> int | None:
     """Run the command given by the command-line arguments `words`. Return an exit code or None."""
     logs.configure()
     tls.check(settings())
-    providers_file.check(settings())
+    faults.log(providers_file.all_faults(settings()))
     # At every failover, Celery warns that it does not cancel running tasks when it loses the broker
     # connection. Silence that warning: we want the tasks to continue, because their state is in the
     # database and not in the broker.

@@ -25,8 +25,9 @@ async def connect(where: dict[str, Any]) -> asyncpg.Connection:
         return await asyncpg.connect(**where)
     except asyncpg.InvalidPasswordError:
         password = None
-        with suppress(OSError, file.SettingsFileError):
-            password = file.read(environment_file()).get("SAFEROUTE_AUTHENTICATOR_PASSWORD")
+        with suppress(OSError):
+            in_file = {part.name: part.value for part in file.parts(environment_file())}
+            password = in_file.get("SAFEROUTE_AUTHENTICATOR_PASSWORD")
         if password in (None, where["password"]):
             raise
     return await asyncpg.connect(**{**where, "password": password})

@@ -9,7 +9,7 @@ from api.http.process import AdminServer, allow_files, check_connections, check_
 from api.live.gateway import Gateway
 from api.monitoring.admin import Admin
 from common.security import tls
-from common.settings import Settings, settings
+from common.settings import Settings, faults, settings
 from common.system import logs
 
 
@@ -37,6 +37,7 @@ def main() -> None:
     """Run the gateway on the configured addresses."""
     logs.configure()
     known = settings()
+    faults.log(known.faults)
     check_connections(known)
     tls.check(known)
     check_ports(known, "live")

@@ -1,10 +1,10 @@
 """Reads `SAFEROUTE_PROVIDERS_FILE`, which lists SMS gateways and mail servers in order."""
 
-import sys
+import os
 import tomllib
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, Literal, TypeVar
 
@@ -12,6 +12,7 @@ from pydantic import SecretStr, ValidationError, field_validator
 
 from common.providers import smtp
 from common.providers.gateways import CallingCode, Gateway, Name, Section, with_preset
+from common.settings import Settings, environment_file, faults
 from common.settings.providers import Providers
 from common.system import edited_files
 from common.system.paths import HOME
@@ -19,12 +20,6 @@ from common.system.paths import HOME
 _RESERVED = ("twilio", "smtp", "outbox", "web_push", "fcm", "webhook", "ntfy", "telegram")
 """Names that the ledger and the circuit breakers already use for other services."""
 _REMEDIES = {"missing": "add this key", "extra_forbidden": "remove this key, or correct its name"}
-
-T = TypeVar("T")
-
-
-class ProvidersFileError(Exception):
-    """The providers file cannot be read or is invalid. The message names the remedy."""
 
 
 class Twilio(Section):
@@ -49,12 +44,17 @@ class MailServer(Section):
         return url
 
 
+T = TypeVar("T", bound=Gateway | Twilio | MailServer)
+
+
 @dataclass(frozen=True, slots=True)
 class ProvidersFile:
     """The entries of the file, in its order."""
 
     sms: tuple[Gateway | Twilio, ...] = ()
     email: tuple[MailServer, ...] = ()
+    problems: tuple[str, ...] = ()
+    """Why other entries, or all, were left out."""
 
     @property
     def gateways(self) -> dict[str, Gateway]:
@@ -63,47 +63,70 @@ class ProvidersFile:
 
 
 def providers_file(settings: Providers) -> ProvidersFile:
-    """Return the file's entries, or none if it is not set. Raises ProvidersFileError."""
+    """Return the file's entries, or none if it is not set.
+
+    A mistake in the file must not stop alarms. Then return the entries with which the platform
+    last started, or else those that are valid.
+    """
     if settings.providers_file is None:
         return ProvidersFile()
+    found = _read(HOME / settings.providers_file, bool(settings.mail_from))
+    if found.problems and os.access(last_good(), os.R_OK):
+        return _read(last_good(), bool(settings.mail_from))
+    return found
+
+
+def problem(settings: Providers) -> str | None:
+    """Return what is wrong with the file and how to correct it, or None."""
+    if settings.providers_file is None:
+        return None
     path = HOME / settings.providers_file
-    try:
-        found = _read(path)
-        if not settings.mail_from and not all(server.mail_from for server in found.email):
-            raise ValueError("a mail server has no sender: set SAFEROUTE_MAIL_FROM")
-    except OSError as error:
-        problem = f"{error.strerror}: correct the path, or let this user read the file"
-    except tomllib.TOMLDecodeError as error:
-        problem = f"correct its TOML: {error}"
-    except ValueError as error:
-        problem = str(error)
-    else:
-        return found
-    raise ProvidersFileError(f"SAFEROUTE_PROVIDERS_FILE ({path}): {problem}")
+    problems = _read(path, bool(settings.mail_from)).problems
+    return f"SAFEROUTE_PROVIDERS_FILE ({path}): {'; '.join(problems)}" if problems else None
 
 
-def check(settings: Providers) -> None:
-    """Print the problem and exit if the file is invalid, so that no alert has to fail on it."""
-    try:
-        providers_file(settings)
-    except ProvidersFileError as error:
-        print(f"saferoute: {error}", file=sys.stderr)
-        raise SystemExit(2) from None
+def all_faults(settings: Settings) -> list[str]:
+    """Describe each bad setting, including this file, and what is used in its place."""
+    found = [str(fault) for fault in settings.faults]
+    if mistake := problem(settings):
+        has_copy = os.access(last_good(), os.R_OK)
+        used = "the entries with which the platform last started" if has_copy else "valid entries"
+        found.append(f"{mistake}. Until you correct it, only {used} are used.")
+    return found
+
+
+def last_good() -> Path:
+    """Return the path of the copy that is made of the file when the platform starts."""
+    return faults.last_good(environment_file().with_name("providers.toml"))
 
 
 @cache
-def _read(path: Path) -> ProvidersFile:
-    document = edited_files.read_toml(path)
+def _read(path: Path, has_sender: bool) -> ProvidersFile:
+    """Return the valid entries, and a problem for each other one."""
+    try:
+        document = edited_files.read_toml(path)
+    except OSError as error:
+        remedy = f"{error.strerror}: correct the path, or let this user read the file"
+        return ProvidersFile(problems=(remedy,))
+    except tomllib.TOMLDecodeError as error:
+        return ProvidersFile(problems=(f"correct its TOML: {error}",))
+    except ValueError as error:
+        return ProvidersFile(problems=(str(error),))
+    problems = []
     if not document.keys() <= {"sms", "email"}:
-        raise ValueError("begin every entry with [[sms]] or [[email]]")
-    sms = _entries(document, "sms", _sms_entry)
-    email = _entries(document, "email", MailServer.model_validate)
-    names = [entry.name for entry in sms] + [entry.name for entry in email]
-    own = [entry.name for entry in sms if isinstance(entry, Gateway)] + names[len(sms) :]
-    for name in names:
-        if names.count(name) > 1 or (name in own and name in _RESERVED):
-            raise ValueError(f"the name {name} is taken: give the entry another name")
-    return ProvidersFile(sms, email)
+        problems.append("begin every entry with [[sms]] or [[email]]")
+    taken = set(_RESERVED) - {"twilio"}
+    sms = _entries(document, "sms", _sms_entry, taken, problems)
+    parse = partial(_mail_entry, has_sender=has_sender)
+    email = _entries(document, "email", parse, taken | {"twilio"}, problems)
+    return ProvidersFile(sms, email, tuple(problems))
+
+
+def _mail_entry(entry: Mapping[str, Any], *, has_sender: bool) -> MailServer:
+    server = MailServer.model_validate(entry)
+    if not (has_sender or server.mail_from):
+        raise ValueError("a mail server has no sender: set SAFEROUTE_MAIL_FROM")
+    return server
 
 
 def _sms_entry(entry: Mapping[str, Any]) -> Gateway | Twilio:
@@ -113,17 +136,29 @@ def _sms_entry(entry: Mapping[str, Any]) -> Gateway | Twilio:
 
 
 def _entries(
-    document: Mapping[str, Any], channel: str, parse: Callable[[Mapping[str, Any]], T]
+    document: Mapping[str, Any],
+    channel: str,
+    parse: Callable[[Mapping[str, Any]], T],
+    taken: set[str],
+    problems: list[str],
 ) -> tuple[T, ...]:
+    """Return a channel's valid entries. Add their names to `taken`, and mistakes to `problems`."""
     entries = document.get(channel, [])
     if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
-        raise ValueError(f"write [[{channel}]], with two pairs of brackets")
+        problems.append(f"write [[{channel}]], with two pairs of brackets")
+        return ()
     parsed = []
     for number, entry in enumerate(entries, 1):
         try:
-            parsed.append(parse(entry))
+            found = parse(entry)
         except ValueError as error:
-            raise ValueError(f"[[{channel}]] number {number}: {_described(error)}") from None
+            problems.append(f"[[{channel}]] number {number}: {_described(error)}")
+            continue
+        if found.name in taken:
+            problems.append(f"the name {found.name} is taken: give the entry another name")
+        else:
+            taken.add(found.name)
+            parsed.append(found)
     return tuple(parsed)
 
 

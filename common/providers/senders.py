@@ -31,7 +31,7 @@ def senders(
     """Return the configured providers in the order in which they are tried.
 
     With `channel` or `address`, return only those that serve it. An empty list means that no
-    message can be sent. Raises ProvidersFileError.
+    message can be sent.
     """
     found = [*_sms(settings), *_email(settings)]
     caller = settings.twilio_voice_number or settings.twilio_number or ""

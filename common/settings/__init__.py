@@ -13,35 +13,38 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, Field, SecretStr, ValidationError, model_validator
 
-from common.settings import sessions
+from common.settings import faults, sessions
 from common.settings.addresses import (
     PGMQ,
+    Port,
     broker_address,
     connection_string,
     host_and_port,
     key_address,
 )
-from common.settings.file import FileSettings, SettingsFileError
-from common.settings.issuers import OidcIssuer, merged
+from common.settings.backups import BackupSettings
+from common.settings.faults import Fault
+from common.settings.file import FileSettings
+from common.settings.issuers import OidcIssuers
 from common.settings.own_servers import OwnServers, system_authorities
 from common.settings.processes import ProcessSettings
-from common.settings.providers import Providers
+from common.settings.providers import Providers, matching
 from common.system.paths import HOME, STATE
 
 
-class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
+class Settings(FileSettings, BackupSettings, ProcessSettings, OwnServers, Providers):
     """All settings, including server addresses and credentials. No secret has a default."""
 
     database_hosts: str = Field(
         default="127.0.0.1:15432,127.0.0.1:15433",
         description="PostgreSQL servers as host:port, separated by commas, in any order.",
     )
-    analyst_address: str = Field(
+    analyst_address: Annotated[str, matching(r"\S+:[0-9]+", "host:port")] = Field(
         default="127.0.0.1:15434",
         description="The analysts' standby as host:port. It must not be one of the servers above.",
     )
     database: str = Field(default="saferoute", description="Name of the database.")
-    patroni_port: int | None = Field(
+    patroni_port: Port | None = Field(
         default=None,
         description="Port of Patroni's REST API on each of these servers. If unset, they "
         "belong to the local profile.",
@@ -72,7 +75,7 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
         description="Where tasks for workers are queued: `pgmq://` is the database. A Redis "
         "that is not a cluster is `redis://:password@host:6379/0`, or `rediss://` with TLS.",
     )
-    worker_metrics_port: int = Field(
+    worker_metrics_port: Port = Field(
         default=18094,
         description="Port of the workers' `/metrics`, at the address of the admin port.",
     )
@@ -89,23 +92,6 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
         default="https://download.geofabrik.de/index-v1.json",
         description="The list of map extracts for `saferoute cities add`, in Geofabrik's format.",
     )
-    backup_config: Path | None = Field(
-        default=None,
-        description="Configuration file of pgBackRest, on hosts with a PostgreSQL server. The "
-        "local profile has its own.",
-    )
-    backup_passphrase: SecretStr | None = Field(
-        default=None,
-        min_length=20,
-        description="Encrypts backups and the WAL archive. Keep a copy elsewhere: without it "
-        "backups are useless.",
-    )
-    backup_days: int = Field(
-        default=14,
-        ge=1,
-        description="Number of days that a restore can go back. Backups, and erased people in "
-        "them, stay up to nine days longer.",
-    )
     max_replay_lag_s: float = Field(
         default=30,
         description="Seconds that a replica may be behind before partitions are no longer "
@@ -116,12 +102,12 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
         description="Replicas (application names, separated by commas) that may be behind.",
     )
     api_host: str = Field(default="127.0.0.1", description="Address that the API listens on.")
-    api_port: int = Field(
+    api_port: Port = Field(
         default=18010,
         description="Port of the API process. In the local profile the second process has the "
         "next port.",
     )
-    gateway_port: int = Field(
+    gateway_port: Port = Field(
         default=18000, description="Port of nginx in the local profile: the public address."
     )
     playground_host: Literal["127.0.0.1", "0.0.0.0"] = Field(  # noqa: S104
@@ -134,7 +120,7 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
         description="Address of the admin port. It asks for no password: never open it to the "
         "internet.",
     )
-    admin_port: int = Field(
+    admin_port: Port = Field(
         default=18090,
         description="Port of `/live`, `/ready` and `/metrics`. Each process of a machine needs "
         "its own.",
@@ -155,7 +141,7 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
     live_host: str = Field(
         default="127.0.0.1", description="Address that the live gateway listens on."
     )
-    live_port: int = Field(
+    live_port: Port = Field(
         default=18020,
         description="Port of the live gateway. In the local profile the second one has the "
         "next port.",
@@ -202,7 +188,7 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
         description="Key of refresh tokens, at least 32 characters. If unset, nobody can sign "
         "in. If it changes, everybody must sign in again.",
     )
-    oidc_issuers: Annotated[tuple[OidcIssuer, ...], AfterValidator(merged)] = Field(
+    oidc_issuers: OidcIssuers = Field(
         default=(),
         description="OpenID Connect providers whose people may use the API, as JSON: "
         '`[{"issuer": "https://...", "audience": "...", "jwks_url": "https://..."}]`. '
@@ -270,6 +256,13 @@ class Settings(FileSettings, ProcessSettings, OwnServers, Providers):
         pattern=r"^(https?://[\w.*-]+(:\d+)?(, *|$))*$",
         description="Other origins that this style loads from, separated by commas.",
     )
+
+    _faults: tuple[Fault, ...] = ()
+
+    @property
+    def faults(self) -> tuple[Fault, ...]:
+        """The bad settings that `settings()` has replaced or ignored."""
+        return self._faults
 
     @model_validator(mode="after")
     def _queues_by_tls(self) -> Self:
@@ -365,14 +358,20 @@ def environment_file() -> Path:
 
 @lru_cache
 def settings() -> Settings:
-    """Return the cached settings. If they are invalid, print each problem and exit."""
-    try:
-        return Settings(_env_file=environment_file())  # type: ignore[call-arg]
-    except SettingsFileError as error:
-        print(f"saferoute: {error}", file=sys.stderr)
-        raise SystemExit(2) from None
-    except ValidationError as error:  # Print our own message: pydantic's would show passwords.
-        for wrong in error.errors(include_input=False, include_context=False):
-            name = "".join(f"SAFEROUTE_{part.upper()}: " for part in map(str, wrong["loc"][:1]))
-            print(f"saferoute: {name}{wrong['msg'].removeprefix('Value error, ')}", file=sys.stderr)
-        raise SystemExit(2) from None
+    """Return the cached settings, in which `faults` has replaced the bad ones.
+
+    If one cannot be replaced, print each problem and exit.
+    """
+    in_file, overrides, found = faults.read(Settings, environment_file())
+    problems = [fault.problem for fault in found]
+    if not any(fault.stops_start for fault in found):
+        try:
+            values = Settings(_env_file=in_file, **overrides)  # type: ignore[call-arg]
+        except ValidationError as error:  # Two settings contradict each other.
+            problems += [problem for _, problem in faults.problems(error)]
+        else:
+            values._faults = found
+            return values
+    for problem in problems:
+        print(f"saferoute: {problem}", file=sys.stderr)
+    raise SystemExit(2)

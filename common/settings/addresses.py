@@ -1,12 +1,22 @@
 """Validate and parse the network addresses in settings."""
 
+import re
 from collections.abc import Mapping
+from typing import Annotated
 from urllib.parse import urlsplit
 
-from pydantic import SecretStr
+from pydantic import Field, SecretStr
 
 PGMQ = "pgmq://"
 """The broker URL that selects PostgreSQL (pgmq) as the task queue."""
+Port = Annotated[int, Field(ge=0, le=65535)]
+_PATH = r"(/[\w.-]+)"
+_BACKUP_PLACES = (
+    "local",
+    rf"{_PATH}+/?",
+    rf"s3://[a-z0-9][a-z0-9.-]+{_PATH}*/?",
+    rf"ssh://\w[\w.-]*@\w[\w.-]*(:[0-9]{{1,4}}|:[1-5][0-9]{{4}})?{_PATH}+/?",
+)
 
 
 def key_address(address: str) -> str:
@@ -28,6 +38,16 @@ def broker_address(address: SecretStr) -> SecretStr:
     value = address.get_secret_value()
     if value != PGMQ and urlsplit(value).scheme not in ("redis", "rediss"):
         raise ValueError("the URL must be pgmq:// (the database), redis://... or rediss://...")
+    return address
+
+
+def backup_place(address: str) -> str:
+    """Return the destination of backups, or raise ValueError."""
+    if not any(re.fullmatch(form, address) for form in _BACKUP_PLACES):
+        raise ValueError(
+            "--backup-to takes s3://BUCKET/PATH, ssh://USER@HOST/PATH, the absolute path of a "
+            "mounted folder, or `local`"
+        )
     return address
 
 

@@ -21,6 +21,8 @@ _SINGLE_QUOTED = re.compile(r"[^=]*=\s*'")
 _QUOTED = re.compile(r"""[^=]*=\s*['"]""")
 # If a closing quote is missing, a later quote may end the value, which then holds such a line.
 _SWALLOWED_LINE = re.compile(r"\n\s*(#|(export\s+)?SAFEROUTE_\w+\s*=)", re.IGNORECASE)
+_NAME = r"(?:SAFEROUTE|PGBACKREST)_\w+"
+_NAMES = re.compile(rf"^\W*(?:\w+\s+)?({_NAME})|\b({_NAME})\s*=", re.IGNORECASE)
 
 
 class SettingsFileError(Exception):
@@ -28,22 +30,28 @@ class SettingsFileError(Exception):
 
 
 class Statement(NamedTuple):
-    """A setting or a comment. `text` is as written, with the blank lines before it."""
+    """A setting, comment or unreadable line. `text` is as written, with blank lines before it."""
 
     text: str
     name: str | None = None
     value: str = ""
+    slip: str = ""
+    """Why the line cannot be read, if so."""
 
 
 class FileSettings(BaseSettings):
     """Makes pydantic take the values of a settings file from `read`."""
 
-    def __init__(self, _env_file: Path | str | None = None, **values: Any) -> None:
+    def __init__(
+        self, _env_file: Path | str | Mapping[str, str] | None = None, **values: Any
+    ) -> None:
         """Take each setting from `values`, the environment or the file, in this order.
 
-        Raises SettingsFileError if a line of the file cannot be read.
+        `_env_file` is the file's path or its settings. Raises SettingsFileError if a line of the
+        file cannot be read.
         """
-        super().__init__(_in_file=read(Path(_env_file)) if _env_file else {}, **values)
+        in_file = read(Path(_env_file)) if isinstance(_env_file, Path | str) else _env_file
+        super().__init__(_in_file=in_file or {}, **values)
 
     @classmethod
     def settings_customise_sources(
@@ -62,28 +70,55 @@ class FileSettings(BaseSettings):
 
 def read(path: Path) -> dict[str, str]:
     """Return a file's settings, or none if it does not exist. Raises SettingsFileError."""
-    return {name: value for _, name, value in statements(path) if name is not None}
+    return {each.name: each.value for each in statements(path) if each.name is not None}
 
 
 def statements(path: Path) -> Iterator[Statement]:
     """Yield all parts of a file in their order. Raises SettingsFileError."""
+    for part in parts(path):
+        if part.slip:
+            raise SettingsFileError(part.slip)
+        yield part
+
+
+def parts(path: Path) -> Iterator[Statement]:
+    """Yield all parts of a file in their order, including the lines that cannot be read.
+
+    A slip costs only its own line, even if a missing quote makes its value run over later ones.
+    """
     if not os.path.exists(path) or path.is_dir():  # noqa: PTH110 (a closed folder is no error)
         return
     variables = dict(os.environ)
-    for binding in parse_stream(io.StringIO(read_text(path, "surrogateescape"))):
-        text, first_line = binding.original
-        if binding.key is None and not binding.error:
-            yield Statement(text)
-            continue
+    whole, start = read_text(path, "surrogateescape"), 0
+    while start < len(whole):
+        binding = next(parse_stream(io.StringIO(whole[start:])))
+        text = binding.original.string
         try:
-            name, value = _setting(binding)
-            if not _SINGLE_QUOTED.match(text):
-                value = _expanded(value, variables)
+            part = _statement(binding, variables)
         except ValueError as problem:
-            line = first_line + text.removesuffix(text.lstrip()).count("\n")
-            raise SettingsFileError(f"Line {line} of {path} {problem}.") from None
-        variables[name] = value
-        yield Statement(text, name, value)
+            blank = text.removesuffix(text.lstrip())
+            line = (whole[:start] + blank).count("\n") + 1
+            text = blank + "".join(text.lstrip().partition("\n")[:2])
+            part = Statement(text, slip=f"Line {line} of {path} {problem}.")
+        if part.name is not None:
+            variables[part.name] = part.value
+        start += len(text)
+        yield part
+
+
+def names_in(line: str) -> list[str]:
+    """Return the settings that an unreadable line was probably meant to set, in upper case."""
+    return [(first or later).upper() for first, later in _NAMES.findall(line)]
+
+
+def _statement(binding: Binding, variables: Mapping[str, str]) -> Statement:
+    """Return a comment, or a setting with its variables replaced. Raises ValueError."""
+    text = binding.original.string
+    if binding.key is None and not binding.error:
+        return Statement(text)
+    name, value = _setting(binding)
+    is_literal = _SINGLE_QUOTED.match(text)
+    return Statement(text, name, value if is_literal else _expanded(value, variables))
 
 
 def _setting(binding: Binding) -> tuple[str, str]:
@@ -105,10 +140,10 @@ def _setting(binding: Binding) -> tuple[str, str]:
 
 def _expanded(value: str, variables: Mapping[str, str]) -> str:
     """Replace ${NAME} and ${NAME:-default}. Raises ValueError if such a name has no value."""
-    parts = list(parse_variables(value))
-    for part in parts:
+    pieces = list(parse_variables(value))
+    for part in pieces:
         if isinstance(part, Variable) and part.default is None and part.name not in variables:
             raise ValueError(
                 "has a ${...} that names no variable. Set it, or put the value in single quotes"
             )
-    return "".join(part.resolve(variables) for part in parts)
+    return "".join(part.resolve(variables) for part in pieces)

@@ -1,9 +1,11 @@
 """Settings for the external OpenID Connect providers through which users can sign in."""
 
+import json
 from collections.abc import Iterable
 from typing import Annotated
 
-from pydantic import AfterValidator, BaseModel, Field
+from pydantic import AfterValidator, BaseModel, BeforeValidator, Field
+from pydantic_settings import NoDecode
 
 from common.settings.addresses import key_address
 
@@ -53,3 +55,16 @@ def merged(issuers: Iterable[OidcIssuer]) -> tuple[OidcIssuer, ...]:
                 f"{entry.issuer} is named twice, with different jwks_url or allow_anonymous"
             )
     return tuple(found.values())
+
+
+def _parsed(value: object) -> object:
+    """Parse JSON. If pydantic-settings did, its error would not be that of one field."""
+    try:
+        return json.loads(value) if isinstance(value, str) else value
+    except ValueError as error:
+        raise ValueError(f"correct its JSON: {error}") from None
+
+
+OidcIssuers = Annotated[
+    tuple[OidcIssuer, ...], NoDecode, BeforeValidator(_parsed), AfterValidator(merged)
+]

@@ -8,15 +8,17 @@ import typer
 from rich.console import Console
 
 from common import languages
+from common.settings import environment_file
 from ops.database.schema import language_rows
 from ops.deployment import target
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory, members
 from ops.deployment.ha.startup import held
-from ops.deployment.local import startup
+from ops.deployment.local import environment, startup
 from ops.deployment.local.profile import find_profile
 from ops.servers import roll as rolling
 from ops.servers.roll import Kind, Member
+from ops.shared import settings_file
 from ops.shared.errors import OperatorError
 
 _progress = Console(stderr=True, highlight=False, soft_wrap=True)
@@ -36,6 +38,7 @@ def roll(
     stops, and the remaining processes keep running.
     """
     language_rows.scripts(languages.FOLDER)  # A process cannot start with a mistake in these files.
+    settings_file.refuse_to_apply_faults()
     with _locked_members() as (found, others):
         wanted = [member for member in found if only in (None, member.kind)]
         rolling.roll(wanted, lambda text: _progress.print(f"[green]✓[/] {text}"), others)
@@ -74,6 +77,7 @@ def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
                         "The local installation is not running. Start it with `saferoute stack up`."
                     )
                 yield startup.members(profile), []
+                environment.remember(environment_file())
         case None:
             raise OperatorError(
                 f"No process on this machine belongs to {platform}. Run `saferoute roll` on each "

@@ -10,12 +10,20 @@ from typing import Annotated, NoReturn
 
 import typer
 
+from common.providers import providers_file
 from common.settings import environment_file, settings
 from ops.database.backups.destination import Destination
 from ops.deployment import stack_command as stack
 from ops.deployment.local import environment, foreground, public, scaling, service, startup
-from ops.deployment.local.profile import GATEWAY_HOST, Profile, gateway_of, open_profile
+from ops.deployment.local.profile import (
+    GATEWAY_HOST,
+    Profile,
+    find_profile,
+    gateway_of,
+    open_profile,
+)
 from ops.servers.processes import processes
+from ops.shared import settings_file
 from ops.shared.errors import OperatorError
 
 
@@ -83,6 +91,7 @@ def run(
         # Without -P, a package such as `api` in the working directory would shadow ours.
         command = [sys.executable, "-P", "-m", *words, *([queue.value] if queue else [])]
         os.execv(command[0], command)  # noqa: S606
+    settings_file.show_faults(err=True)
     known = environment.read(environment_file())
     if listen:
         known[GATEWAY_HOST] = public.checked_address(listen)
@@ -103,7 +112,8 @@ def _run_profile(listen: str | None) -> NoReturn:
     # this machine.
     os.environ["SAFEROUTE_ENV_FILE"] = str(file)
     profile = open_profile(must_start=True)
-    if listen:
+    if listen and listen != environment.read(file).get(GATEWAY_HOST):
+        settings_file.refuse_faults(file)
         environment.write(file, {**environment.read(file), GATEWAY_HOST: listen})
         profile = open_profile(must_start=True)
     foreground.serve(profile, profile.variables, _start_profile)
@@ -111,7 +121,9 @@ def _run_profile(listen: str | None) -> NoReturn:
 
 def _start_profile() -> None:
     startup.boot()
-    if not service.is_meant():  # A service is installed and updated by the operator's `stack up`.
+    # A service is installed and updated by the operator's `stack up`, which refuses bad settings.
+    is_new = not find_profile().primary.server.exists
+    if not service.is_meant() and (is_new or not providers_file.all_faults(settings())):
         stack.up()
 
 

@@ -226,7 +226,7 @@ def down() -> None:
 def status() -> None:
     """Show the running programs, their addresses and each standby's lag.
 
-    Exits with 1 if something is down or stalled.
+    Exits with 1 if something is down or stalled, or a setting is bad.
     """
     _select_platform(changes=False)
     down = stack_status.show(find_profile())
@@ -240,7 +240,8 @@ def status() -> None:
         for level, text, *_ in capacity.disks(settings()):
             if level == "problem":
                 typer.echo(f"This may be why: {text}.")
-    if down or stalls.show():
+    has_faults = settings_file.show_faults()
+    if down or stalls.show() or has_faults:
         raise typer.Exit(1)
 
 

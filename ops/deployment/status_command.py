@@ -7,14 +7,14 @@ from ops.deployment import cluster_state, stalls, target
 from ops.deployment import stack_command as stack
 from ops.servers.supervision import Supervisor
 from ops.servers.systemd import Systemd
-from ops.shared import console, logins
+from ops.shared import console, logins, settings_file
 
 
 def status() -> None:
     """Show which programs are running, and exit with 1 if one is down or stalled.
 
     For the local profile and a public server, this is `saferoute stack status`. `saferoute check`
-    looks deeper.
+    looks deeper. Both also fail for a bad setting.
     """
     match target.current().kind:
         case target.Kind.LOCAL | target.Kind.SERVER:
@@ -30,7 +30,8 @@ def status() -> None:
     console.show(rows, False)
     if len(states) == 1:
         typer.echo("No program of this platform is installed here: run this command on its hosts.")
-    if (has_primary and stalls.show()) or not all(states.values()):
+    has_faults = settings_file.show_faults()
+    if (has_primary and stalls.show()) or not all(states.values()) or has_faults:
         raise typer.Exit(1)
 
 

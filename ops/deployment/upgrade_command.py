@@ -10,7 +10,7 @@ import psycopg
 import typer
 
 from common import browser_libraries
-from common.settings import settings
+from common.settings import environment_file, settings
 from ops.database.schema import migrations
 from ops.database.schema import upgrade as schema
 from ops.deployment import target, upgrade_plan
@@ -19,6 +19,7 @@ from ops.deployment.local.profile import find_profile
 from ops.deployment.stack_command import Restart
 from ops.deployment.target import Kind
 from ops.deployment.upgrade_plan import Step
+from ops.shared import settings_file
 from ops.shared.console import DryRun
 from ops.shared.errors import OperatorError
 
@@ -60,6 +61,7 @@ def upgrade(
 
 def _check(kind: Kind | None, *, needs_backup: bool) -> None:
     """Raise OperatorError if the upgrade cannot begin on this machine."""
+    settings_file.refuse_faults(environment_file())
     if kind is Kind.SERVER and service.runs_other_code():
         raise OperatorError(
             "The public server was installed from another clone. Run the upgrade in that clone."

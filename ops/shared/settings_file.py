@@ -1,14 +1,18 @@
-"""Make this process read its settings from a given file, even if environment variables conflict."""
+"""Choose the settings file of a command, read it, and report its bad settings."""
 
 import os
 from pathlib import Path
 
-from common.settings import Settings, environment_file, settings
-from common.settings import file as reader
+import typer
+
+from common.providers import providers_file
+from common.settings import Settings, environment_file, faults, settings
 from ops.shared.errors import OperatorError
 
 _HOSTS = "SAFEROUTE_DATABASE_HOSTS"
 _PASSWORDS = ("SAFEROUTE_ADMIN_PASSWORD", "SAFEROUTE_OWNER_PASSWORD")
+_OF_UPKEEP = ("backup_days", "backup_config", "backup_passphrase", "backup_to", "archive_directory")
+"""With the default of one of these, a command could delete backups early or misplace them."""
 
 
 def is_in_environment() -> bool:
@@ -59,11 +63,41 @@ def known(file: Path) -> dict[str, str]:
 
 
 def read(file: Path) -> dict[str, str]:
-    """Return a file's settings, or none if it does not exist. A slip raises OperatorError."""
-    try:
-        return reader.read(file)
-    except reader.SettingsFileError as error:
-        raise OperatorError(str(error)) from None
+    """Return a file's settings, or none if it does not exist.
+
+    A bad setting has its earlier value or is left out, so call `refuse_faults` before you write
+    them back.
+    """
+    return faults.read(Settings, file).in_file
+
+
+def refuse_faults(file: Path) -> None:
+    """Raise OperatorError if a setting is bad, in the file or in the environment."""
+    if found := faults.read(Settings, file).faults:
+        raise OperatorError("\n".join(dict.fromkeys(fault.problem for fault in found)))
+
+
+def refuse_to_apply_faults() -> None:
+    """Raise OperatorError if restarted processes would have to ignore a setting or a provider."""
+    refuse_faults(environment_file())
+    if mistake := providers_file.problem(settings()):
+        raise OperatorError(mistake)
+
+
+def refuse_unsafe_upkeep() -> None:
+    """Raise OperatorError if a setting of backups or archives is bad, and nothing replaces it."""
+    if not os.access(faults.last_good(environment_file()), os.R_OK):
+        for fault in settings().faults:
+            if fault.name in _OF_UPKEEP:
+                raise OperatorError(fault.problem)
+
+
+def show_faults(*, err: bool = False) -> bool:
+    """Print each bad setting, and return whether there is one."""
+    found = providers_file.all_faults(settings())
+    for fault in found:
+        typer.echo(f"Bad setting: {fault}", err=err)
+    return bool(found)
 
 
 def _differs(found: dict[str, str], name: str) -> bool:

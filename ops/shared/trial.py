@@ -3,7 +3,7 @@
 import ipaddress
 from urllib.parse import urlsplit
 
-from common.providers.providers_file import ProvidersFileError
+from common.providers import providers_file
 from common.providers.senders import senders
 from common.settings import Settings
 
@@ -19,11 +19,11 @@ def is_trial(values: Settings) -> bool:
         (values.twilio_account_sid, values.smtp_url, values.ntfy_url, values.telegram_bot_token)
     ):
         return False
-    try:
-        # Webhooks need no provider, so every installation has them.
-        return {each.provider for each in senders(values)} == {"outbox", "webhook"}
-    except ProvidersFileError:
+    # The bad setting may be the one that names a public address or a real provider.
+    if providers_file.all_faults(values):
         return False
+    # Webhooks need no provider, so every installation has them.
+    return {each.provider for each in senders(values)} == {"outbox", "webhook"}
 
 
 def is_reached_by_others(url: str | None) -> bool:

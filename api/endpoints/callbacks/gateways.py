@@ -29,7 +29,6 @@ class GatewayCallbacks(CallbackRoutes):
     """The routes that receive the gateways' callbacks."""
 
     def __init__(self, settings: Settings, servers: Servers, catalogue: Catalogue) -> None:
-        """Raises ProvidersFileError."""
         super().__init__(servers, catalogue)
         self._gateways = providers_file(settings).gateways
 

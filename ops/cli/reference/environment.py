@@ -19,8 +19,9 @@ default that is `.local/saferoute.env`, which `make up` writes.
 
 Write each line of that file as `NAME='value'`. A value in single quotes arrives unchanged, except
 that `\\'` stands for a quote and `\\\\` for one backslash. In other values, `${NAME}` is replaced
-by that variable, which must be set. If a line cannot be read, commands and processes name it, and
-stop before they change anything.
+by that variable, which must be set. A mistake
+[does not stop alarms](../how-to/troubleshoot.md#a-setting-is-bad) if a process restarts, but
+`saferoute stack up` and `saferoute roll` refuse to apply it.
 
 A byte order mark, Windows line ends and comments in another encoding do no harm here, nor in the
 providers file, the inventory, a language, or your own settings for PostgreSQL and Redis. But if a

@@ -6,7 +6,6 @@ minute (deploy/local/mirror.sh). The repository is encrypted before it leaves th
 """
 
 import os
-import re
 import secrets
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -14,6 +13,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from common.settings.addresses import backup_place
 from common.system import edited_files
 from common.system.paths import FILES
 from ops.servers import private, programs
@@ -23,13 +23,6 @@ MIRROR = FILES / "deploy" / "local" / "mirror.sh"
 SETTING = "SAFEROUTE_BACKUP_TO"
 OPTION_PREFIX = "PGBACKREST_REPO1_"
 """Settings whose names have this prefix are passed to pgBackRest as repository options."""
-_PATH = r"(/[\w.-]+)"
-_FORMS = (
-    "local",
-    rf"{_PATH}+/?",
-    rf"s3://[a-z0-9][a-z0-9.-]+{_PATH}*/?",
-    rf"ssh://\w[\w.-]*@\w[\w.-]*(:[0-9]{{1,4}}|:[1-5][0-9]{{4}})?{_PATH}+/?",
-)
 _S3_NEEDS = {
     "s3-endpoint": "--s3-endpoint",
     "s3-key": f"{OPTION_PREFIX}S3_KEY in the environment",
@@ -46,11 +39,10 @@ class Destination:
 
     def __post_init__(self) -> None:
         """Reject an invalid destination."""
-        if not any(re.fullmatch(form, self.url) for form in _FORMS):
-            raise OperatorError(
-                "--backup-to takes s3://BUCKET/PATH, ssh://USER@HOST/PATH, the absolute path of a "
-                "mounted folder, or `local`"
-            )
+        try:
+            backup_place(self.url)
+        except ValueError as error:
+            raise OperatorError(str(error)) from None
 
     @property
     def is_mirrored(self) -> bool:

@@ -12,7 +12,7 @@ from ops.shared.errors import OperatorError
 
 _PREFIX = "SAFEROUTE_"
 _READ_ELSEWHERE = (
-    *("ENV_FILE", "ADMIN_URL", "SERVERS", "SERVER_NAMES", "GATEWAY_HOST", "BACKUP_TO"),
+    *("ENV_FILE", "ADMIN_URL", "SERVERS", "SERVER_NAMES", "GATEWAY_HOST"),
     *("HTTPS", "CERTIFICATE_FOLDER", "FRONT_PROXIES", "ACME_URL", "ACME_EMAIL", "ACME_CA"),
     *("APPLIED_PROCESSES", "SUGGESTED_CONNECTIONS", "TLS_PROXIES"),
 )
@@ -56,10 +56,11 @@ def secrets(values: Settings) -> Verdicts:
 
 
 def unknown(values: Settings) -> Verdicts:
-    """Warn about settings that nothing reads, and about unusable proxies.
+    """Report bad settings, and warn about those that nothing reads and about unusable proxies.
 
     Other values are never shown, because a misspelt name may hold a password.
     """
+    yield from (("problem", str(fault)) for fault in values.faults)
     known = {*(name.upper() for name in Settings.model_fields), *_READ_ELSEWHERE}
     given = {name.upper() for name in (*os.environ, *environment.read(environment_file()))}
     ours = {name.removeprefix(_PREFIX) for name in given if name.startswith(_PREFIX)}

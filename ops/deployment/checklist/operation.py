@@ -6,7 +6,6 @@ from contextlib import suppress
 
 import psycopg
 
-from common.providers.providers_file import ProvidersFileError
 from common.providers.senders import senders
 from common.settings import Settings
 from ops.database.backups import unrepaired
@@ -186,10 +185,7 @@ def messages(_: Settings) -> Verdicts:
 
 def sender_limits(values: Settings) -> Verdicts:
     """Ask for the rate of each sender of SMS and calls, and name limits that apply to no sender."""
-    try:
-        known = {(each.channel, each.provider) for each in senders(values)}
-    except ProvidersFileError:
-        return  # The check of the channels reports it.
+    known = {(each.channel, each.provider) for each in senders(values)}
     with connect() as connection:
         if connection.execute("select to_regclass('core.senders')").fetchone() == (None,):
             return  # The check of the schema asks for the migration.

@@ -18,7 +18,7 @@ from pydantic import SecretStr
 
 from common.providers import firebase, smtp, telegram
 from common.providers.gateways import Gateway
-from common.providers.providers_file import MailServer, ProvidersFileError, providers_file
+from common.providers.providers_file import MailServer, problem, providers_file
 from common.settings import Settings
 from common.settings.providers import GEMINI_URL, OPENAI_URL
 from ops.deployment.checklist.context import TIMEOUT_S, Verdicts
@@ -37,10 +37,9 @@ def mail(values: Settings) -> Verdicts:
 
 def listed_providers(values: Settings) -> Verdicts:
     """Try the mail servers of the providers file, and connect to its SMS gateways."""
-    try:
-        listed = providers_file(values)
-    except ProvidersFileError as error:
-        raise ProbeError(str(error)) from None
+    if mistake := problem(values):
+        raise ProbeError(mistake)
+    listed = providers_file(values)
 
     def verdict(entry: MailServer | Gateway) -> tuple[Level, str]:
         setting = f"the url of {entry.name} in SAFEROUTE_PROVIDERS_FILE"

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from common.providers.providers_file import ProvidersFile, ProvidersFileError, providers_file
+from common.providers.providers_file import providers_file
 from common.settings import Settings
 from ops.deployment.checklist import probes
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts
@@ -50,13 +50,6 @@ class Provider:
                 yield "problem", str(error)
 
 
-def _listed(values: Settings) -> ProvidersFile:
-    try:
-        return providers_file(values)
-    except ProvidersFileError:  # The subject "providers file" reports it.
-        return ProvidersFile()
-
-
 _TWILIO = ("twilio_account_sid", "twilio_auth_token", "twilio_number")
 _SMS = Provider(
     "SMS",
@@ -64,14 +57,14 @@ _SMS = Provider(
     probes.twilio,
     "no code or alert reaches a phone",
     hints=("twilio_codes_number", "twilio_voice_number"),
-    is_replaced=lambda values: not values.twilio_number and bool(_listed(values).gateways),
+    is_replaced=lambda values: not values.twilio_number and bool(providers_file(values).gateways),
 )
 _MAIL = Provider(
     "e-mail",
     ("smtp_url", "mail_from"),
     probes.mail,
     "no code or alert is mailed",
-    is_replaced=lambda values: not values.smtp_url and bool(_listed(values).email),
+    is_replaced=lambda values: not values.smtp_url and bool(providers_file(values).email),
 )
 PROVIDERS = (
     _SMS,

@@ -42,6 +42,7 @@ def choose(
 
     Secrets and folders that are already configured are kept, and missing secrets are generated.
     """
+    settings_file.refuse_faults(file)
     known = settings()
     if "SAFEROUTE_SERVERS" in settings_file.known(file) or known.patroni_port is not None:
         raise OperatorError(
@@ -105,7 +106,7 @@ def write(file: Path, chosen: Mapping[str, str]) -> None:
     """
     lines = {f"SAFEROUTE_{name.upper()}": _line(name, value) for name, value in chosen.items()}
     kept = []
-    for text, key, _ in statements(file):
+    for text, key, *_ in statements(file):
         if key in lines:
             text = text[: len(text) - len(text.lstrip())] + lines.pop(key)
         elif f"{key}".removeprefix("SAFEROUTE_").lower() in chosen:

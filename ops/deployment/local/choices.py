@@ -7,10 +7,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from common.settings import Settings, environment_file, settings
+from common.settings.file import SettingsFileError, read
 from ops.database.backups import destination
 from ops.deployment.local import backups, certificates, environment, preflight, public, scaling
 from ops.deployment.local.profile import NAMES, Profile, open_profile, refuse_anothers_folder
 from ops.servers.ports import refuse_taken_ports
+from ops.shared import settings_file
 from ops.shared.errors import OperatorError
 
 _HOSTS = "SAFEROUTE_DATABASE_HOSTS"
@@ -45,8 +47,8 @@ class Choices:
             if path and not path.is_file():
                 raise OperatorError(f"{path} is not a file. Check the path.")
         try:
-            old = environment.read(self.from_backup) if self.from_backup else {}
-        except OperatorError as error:
+            old = read(self.from_backup) if self.from_backup else {}
+        except SettingsFileError as error:
             raise OperatorError(
                 f"--from-backup needs the saferoute.env of a server. {error}"
             ) from None
@@ -82,6 +84,7 @@ def apply(choices: Choices) -> Profile:
     """
     file = environment_file()
     refuse_anothers_folder(file)
+    settings_file.refuse_to_apply_faults()
     before = environment.read(file)
     wanted = _settings(choices, before)
     if wanted == before and public.read(before) is None:

@@ -9,7 +9,10 @@ from pathlib import Path
 
 import typer
 
-from common.settings import settings
+from common.providers import providers_file
+from common.settings import faults, file, settings
+from common.system import edited_files
+from common.system.paths import HOME
 from ops.database.backups import archiving, destination
 from ops.database.backups.pgbackrest import Repository
 from ops.deployment.local import public, scaling
@@ -17,6 +20,7 @@ from ops.servers import postgres as cluster
 from ops.servers import private
 from ops.shared.errors import OperatorError
 from ops.shared.settings_file import read as read
+from ops.shared.settings_file import refuse_faults
 from ops.shared.trial import is_reached_by_others
 
 _SECRETS = (
@@ -45,9 +49,13 @@ _MODELS = "SAFEROUTE_AI_PROVIDER"
 def settle(path: Path, *, must_start: bool = False) -> dict[str, str]:
     """Add any missing settings to the settings file, and return all settings in it.
 
-    With `must_start`, as after a reboot, impossible counts of processes leave the previous ones.
+    With `must_start`, as after a reboot, impossible counts of processes leave the previous ones,
+    and a file with a bad setting gets no additions: a secret may only seem to be missing.
     """
     known = read(path)
+    if must_start and settings().faults and "SAFEROUTE_SERVERS" in known:
+        return known if public.read(known) is None else _without_development(path, known)
+    refuse_faults(path)
     if _is_without_gateway(known):
         known = _with_gateway(known)
         write(path, known)
@@ -73,6 +81,23 @@ def write(path: Path, values: Mapping[str, str]) -> None:
     settings.cache_clear()
 
 
+def remember(path: Path) -> None:
+    """Copy the settings file and the providers file, each unless it has a mistake.
+
+    After a later mistake, processes that restart take the earlier values from these copies.
+    """
+    settings.cache_clear()
+    values = settings()
+    if not values.faults:
+        write(faults.last_good(path), read(path))
+    if values.providers_file is None:
+        if not values.faults:
+            providers_file.last_good().unlink(missing_ok=True)
+    elif providers_file.problem(values) is None:
+        text = edited_files.read_text(HOME / values.providers_file)
+        private.write(providers_file.last_good(), text)
+
+
 def _without_development(path: Path, known: dict[str, str]) -> dict[str, str]:
     """Remove the development settings from the settings file and from `os.environ`.
 
@@ -86,7 +111,11 @@ def _without_development(path: Path, known: dict[str, str]) -> dict[str, str]:
             names += (_MODELS, "SAFEROUTE_AI_URL")
         removed |= {name for name in names if place.pop(name, None) is not None}
     if removed:
-        write(path, kept)
+        # Keep the other lines as they are, because one may be a slip that is yet to be corrected.
+        private.write(
+            path, "".join(each.text for each in file.parts(path) if each.name not in removed)
+        )
+        settings.cache_clear()
         typer.echo(
             "Removed development settings that a public server must not use: "
             f"{', '.join(sorted(removed))}.",

@@ -29,6 +29,7 @@ from ops.servers.redis_cluster import RedisNode
 from ops.servers.supervision import Supervisor
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
+from ops.shared.settings_file import refuse_faults
 from ops.shared.trial import is_reached_by_others, is_trial
 
 _TO_BUS = 10_000  # Redis's default cluster bus port is the client port plus this.
@@ -253,6 +254,7 @@ def change_nodes(ports: Mapping[str, int]) -> Profile:
             f"This command must change SAFEROUTE_DATABASE_HOSTS in {environment_file()}, but an "
             "environment variable overrides it. Unset the variable."
         )
+    refuse_faults(environment_file())
     known = environment.read(environment_file())
     addresses = [f"127.0.0.1:{port}" for port in ports.values()]
     if find_profile().analysts is None:

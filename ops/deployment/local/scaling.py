@@ -4,10 +4,13 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
+import typer
+
 from common.settings import Settings
 from ops.servers import counts, postgres, sizing
 from ops.servers.counts import Budget, Counts
 from ops.servers.nodes import OPTIONS
+from ops.shared.errors import OperatorError
 
 APPLIED = "SAFEROUTE_APPLIED_PROCESSES"
 """The saved counts. Commands read them, so that all agree on which programs should be running."""
@@ -72,4 +75,8 @@ def beside_own_database(values: Settings, folder: Path) -> Counts:
             more = counts.fitting(cores, machine.memory_mb, has_database=False).at_least(SMALL)
             if more.sharing * (counts.LEAST_POOL + 1) < values.database_connections:
                 found = replace(SMALL, api=more.api, live=more.live)
-    return found.with_setting(values.processes)
+    try:
+        return found.with_setting(values.processes)
+    except OperatorError as error:
+        typer.echo(f"saferoute: SAFEROUTE_PROCESSES is ignored. {error}", err=True)
+        return found

@@ -271,6 +271,8 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
                     supervisor.stop_process(member.program)
                 rolling.start(member)
         profile.remember(mark, wanted)
+    if profile.nodes:  # Beside the operator's own database, the settings' folder may be read-only.
+        environment.remember(environment_file())
 
 
 def _stop_outdated_trial_programs(profile: Profile) -> None:

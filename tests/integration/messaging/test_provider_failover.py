@@ -96,8 +96,12 @@ def test_sweeps_that_are_stuck_leave_room_for_an_sos(workers: Workers, stand_ins
         wait_for(workers, alert_id, "sent", "twilio")
 
 
-def test_a_worker_does_not_start_with_a_wrong_template(workers: Workers) -> None:
+def test_a_worker_reports_bad_settings_and_still_sends(
+    workers: Workers, stand_ins: StandIns
+) -> None:
     text = vonage.entry("http://127.0.0.1:1", more='request.fields.text = "{body}"')
-    (file := workers.folder / "providers.toml").write_text(text)
-    assert workers.start("alarm", SAFEROUTE_PROVIDERS_FILE=str(file)).wait() == 2
+    (workers.folder / "providers.toml").write_text(text)
+    workers.start("alarm", SAFEROUTE_OPERATOR_EMAIL="ops.example.org")
+    wait_for(workers, alert_calls.raise_sos(workers.db), "sent", "twilio")
+    assert "SAFEROUTE_OPERATOR_EMAIL: write one address" in workers.logs()
     assert "[[sms]] number 1: request: a placeholder is unknown: use only {to}" in workers.logs()

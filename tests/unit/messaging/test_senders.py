@@ -95,10 +95,8 @@ def test_replies_and_receipts_need_a_way_back(tmp_path, text, replies, receipts)
         ('[[email]]\nname = "b"\nurl = "smtp://b"', "set SAFEROUTE_MAIL_FROM"),
     ],
 )
-def test_a_wrong_file_stops_the_start_with_the_remedy(tmp_path, capsys, text, remedy) -> None:
-    with pytest.raises(SystemExit, match="2"):
-        providers_file.check(settings_with(tmp_path, text))
-    said = capsys.readouterr().err
-    assert re.fullmatch(r"saferoute: SAFEROUTE_PROVIDERS_FILE \(.*\): .*\n", said)
+def test_a_wrong_file_is_reported_with_the_remedy(tmp_path, text, remedy) -> None:
+    said = providers_file.problem(settings_with(tmp_path, text))
+    assert re.fullmatch(r"SAFEROUTE_PROVIDERS_FILE \(.*\): .*", said)
     assert remedy in said
     assert "hunter2" not in said

@@ -5,8 +5,8 @@ import codecs
 import pytest
 from dotenv import dotenv_values
 
-from common.providers.providers_file import ProvidersFileError, providers_file
-from common.settings import Settings, settings
+from common.providers.providers_file import problem, providers_file
+from common.settings import Settings, faults, settings
 from common.settings.file import SettingsFileError
 from common.system.paths import REPOSITORY
 from ops.deployment.ha import inventory
@@ -64,16 +64,15 @@ def file(tmp_path, monkeypatch):
         b'SAFEROUTE_WORKER_PASSWORD="secret${NOT_SET_ANYWHERE}"',
     ],
 )
-def test_a_slip_is_named_by_its_line_and_nothing_is_written(file, capsys, slip):
+def test_a_slip_is_named_by_its_line_and_nothing_is_written(file, slip):
     text = b"# Ours\r\nA='1'\n\n\n" + slip + b"\nSAFEROUTE_OWNER_PASSWORD='secret'\n"
     file.write_bytes(text)
     with pytest.raises(OperatorError) as by_stack:
         environment.settle(file)
     with pytest.raises(SettingsFileError) as by_install:
         configuration.write(file, {"database": "walks"})
-    with pytest.raises(SystemExit):
-        settings()
-    for said in (str(by_stack.value), str(by_install.value), capsys.readouterr().err):
+    by_process = faults.read(Settings, file).faults[0]
+    for said in (str(by_stack.value), str(by_install.value), str(by_process)):
         assert f"Line 5 of {file}" in said
         assert "secret" not in said.replace(str(file), "")
     assert file.read_bytes() == text
@@ -126,8 +125,7 @@ def test_the_providers_file_from_any_editor(tmp_path, saved):
 
 def test_a_providers_value_in_another_encoding_is_refused(tmp_path):
     (path := tmp_path / "providers.toml").write_text(PROVIDERS, "windows-1252")
-    with pytest.raises(ProvidersFileError, match=r"line 4 .* UTF-8"):
-        providers_file(Settings(providers_file=path))
+    assert "line 4 is in another encoding" in problem(Settings(providers_file=path))
 
 
 def test_the_inventory_from_any_editor(tmp_path, saved):
