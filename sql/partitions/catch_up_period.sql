@@ -11,6 +11,7 @@ begin
         perform pg_advisory_xact_lock(hashtext('saferoute import'));
         v_superseded := core.remove_superseded_crimes(p_table);
         perform core.protect_trafficking(p_table);
+        perform core.judge_crime_names(p_table);
     end if;
     return v_superseded;
 end

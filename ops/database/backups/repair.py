@@ -15,7 +15,14 @@ from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
-_PUBLISHED_FROM = ("cities", "crime_data", "crime_precision", "precision_levels", "published_")
+_PUBLISHED_FROM = (
+    "cities",
+    "crime_data",
+    "crime_precision",
+    "precision_levels",
+    "public_crime_names",
+    "published_",
+)
 """How the names of the tables begin whose repair can outdate the analysts' copy of the crimes."""
 _WHOLE = "Restore the whole database instead: see docs/how-to/back-up-and-restore.md."
 _VERSION = "select digest from core.installed_files"

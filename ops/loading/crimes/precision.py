@@ -38,11 +38,15 @@ class Level(StrEnum):
 
 @app.command("list")
 def list_rules(as_json: console.AsJson = False) -> None:
-    """List the precision rules. A crime that matches no rule is shown exactly as published."""
+    """List the precision rules. Without a rule, only crimes with a public name are exact."""
     with upkeep.connect() as connection:
         console.show(upkeep.rows(connection, _LIST, []), as_json)
     if not as_json:
         typer.echo("Each rule for sexual offence also holds for human trafficking.")
+        typer.echo(
+            "Crimes whose names are unknown or speak of private life are at least `street`, "
+            "unless a rule names their category."
+        )
 
 
 @app.command("set")
@@ -61,7 +65,8 @@ def set_rule(
 
     If several rules match a crime, a rule that names both a source and a category takes precedence.
     Without such a rule, the least precise of the matching rules applies. A rule for
-    'sexual offence' also matches 'human trafficking'.
+    'sexual offence' also matches 'human trafficking'. Crimes whose names are unknown or speak of
+    private life become exact only by a rule that names their category.
     """
     category = category.strip().lower()
     if not source.strip():

@@ -204,6 +204,20 @@ def test_trafficking_in_an_old_archive_comes_back_protected(
     assert db.execute(query).fetchall() == [("human trafficking", "day")]
 
 
+def test_the_names_in_an_old_archive_are_judged(
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+) -> None:
+    rename = "update core.crime_data set published_category = %s where source_id = %s"
+    db.execute(rename, ["Street assault", "5-1"])
+    db.execute(rename, ["Domestic assault", "5-2"])
+    retire(owner, crimes)
+    # Earlier releases judged no names.
+    db.execute("delete from core.public_crime_names where published_category = 'Street assault'")
+    bring_back(owner, crimes)
+    query = "select time_precision, count(*) from analytics.crimes group by 1"
+    assert dict(db.execute(query).fetchall()) == {"exact": 59, "day": 1}
+
+
 def test_a_restore_merges_archived_crimes_into_a_recreated_month(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:

@@ -24,9 +24,9 @@ begin
         -- The operator may have hidden the old category, and the new one must not bring these crimes to light.
         insert into core.crime_precision (source, category, level)
         select v_source, v_category, earlier.level
-        from core.precision_level(v_source, v_old_category) as earlier
+        from core.precision_level(v_source, v_old_category, null) as earlier
         where earlier.coarseness > coalesce((
-            select l.coarseness from core.precision_level(v_source, v_category) as l
+            select l.coarseness from core.precision_level(v_source, v_category, null) as l
         ), 0)
         on conflict (source, category) do update set level = excluded.level;
     end loop;

@@ -18,7 +18,9 @@ begin
         from core.signed_crimes(v_area, p_change_ids) as c
         -- Use the coarsened positions of core.shown_crime. With the exact positions, a caller could locate a sensitive
         -- crime by comparing the crime counts of many short walks.
-        cross join lateral core.shown_crime(c.source, c.category, c.geom, c.occurred_at, c.time_precision, v_city.time_zone) as s
+        cross join lateral core.shown_crime(
+            c.source, c.category, c.published_category, c.geom, c.occurred_at, c.time_precision, v_city.time_zone
+        ) as s
         -- The condition on the stored time (c.occurred_at) is there only so that the planner can prune partitions.
         -- It excludes no crime whose coarsened time (s.occurred_at) is in the period.
         where c.occurred_at between lower(p_period) and v_stored_until and s.occurred_at <@ p_period and not s.is_hidden

@@ -1,10 +1,11 @@
 create or replace function core.signed_crimes(p_area geometry, p_change_ids bigint[])
 returns table (
-    sign integer, occurred_at timestamptz, time_precision text, category text, geom geometry, is_by_people boolean, source text
+    sign integer, occurred_at timestamptz, time_precision text, category text, geom geometry, is_by_people boolean, source text,
+    published_category text
 )
 language sql stable parallel safe security invoker
 as $$
-select 1, d.occurred_at, d.time_precision, d.category, d.geom, d.source = 'people', d.source
+select 1, d.occurred_at, d.time_precision, d.category, d.geom, d.source = 'people', d.source, d.published_category
 from core.crime_data as d
 where p_change_ids is null and d.geom operator(public.&&) p_area
     -- The planner computes the cells, and then opens no other region's leaves.
@@ -12,11 +13,11 @@ where p_change_ids is null and d.geom operator(public.&&) p_area
 union all
 -- Cancel out the changes that are still queued in core.crime_changes. core.crime_data above already includes them, and
 -- a later refresh will apply them, so they would be counted twice.
-select -c.sign, c.occurred_at, c.time_precision, c.category, c.geom, c.is_by_people, c.source
+select -c.sign, c.occurred_at, c.time_precision, c.category, c.geom, c.is_by_people, c.source, c.published_category
 from core.crime_changes as c
 where p_change_ids is null and c.geom operator(public.&&) p_area
 union all
-select c.sign, c.occurred_at, c.time_precision, c.category, c.geom, c.is_by_people, c.source
+select c.sign, c.occurred_at, c.time_precision, c.category, c.geom, c.is_by_people, c.source, c.published_category
 from core.crime_changes as c
 where c.change_id = any(p_change_ids) and c.geom operator(public.&&) p_area
 $$;

@@ -3,8 +3,9 @@ language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    insert into core.crime_changes (sign, occurred_at, time_precision, category, geom, is_by_people, source)
-    select -1, o.occurred_at, o.time_precision, o.category, o.geom, o.source = 'people', o.source from old_rows as o;
+    insert into core.crime_changes (sign, occurred_at, time_precision, category, geom, is_by_people, source, published_category)
+    select -1, o.occurred_at, o.time_precision, o.category, o.geom, o.source = 'people', o.source, o.published_category
+    from old_rows as o;
     return null;
 end
 $$;

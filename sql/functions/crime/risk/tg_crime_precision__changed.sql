@@ -4,9 +4,6 @@ set search_path = core, public, pg_temp
 as $$
 begin
     perform core.recount_shown_crimes();
-    -- A narrow kernel spreads coarsened crimes differently, so its sums must be rebuilt.
-    update core.risk_tests as t set street_weight = null
-    where exists (select from core.kernel_layers(t.kernel_m) as l where l.bin_m < 50);
     return null;
 end
 $$;

@@ -28,9 +28,9 @@ begin
         coalesce(l.level <> 'exact', false)
     from core.signed_crimes(v_area, p_change_ids) as w
     inner join core.crime_categories as k on k.category = w.category
-    left join lateral core.precision_level(w.source, w.category) as l on true;
+    left join lateral core.precision_level(w.source, w.category, w.published_category) as l on true;
 end
 $$;
 
 comment on function core.weigh_crimes(integer, bigint[]) is
-'Returns the crimes that affect a city''s streets. Each row has the position in metres of the city''s UTM zone, the core.week_hour (0 if only the day or month is known), the column "crimes" (1 to add the crime or -1 to subtract it), and the weight with the same sign. last_day is its local date, or the end of its month if only that is known. is_coarsened says whether core.crime_precision hides its exact place. See core.signed_crimes for p_change_ids.';
+'Returns the crimes that affect a city''s streets. Each row has the position in metres of the city''s UTM zone, the core.week_hour (0 if only the day or month is known), the column "crimes" (1 to add the crime or -1 to subtract it), and the weight with the same sign. last_day is its local date, or the end of its month if only that is known. is_coarsened says whether core.precision_level hides its exact place. See core.signed_crimes for p_change_ids.';

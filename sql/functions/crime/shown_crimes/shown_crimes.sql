@@ -37,7 +37,7 @@ begin
         d.category, s.geom, s.occurred_at, s.time_precision
     from core.stored_crimes(v_wide.box, v_cells, p_since, v_police_until, v_reported) as d
     cross join lateral core.shown_crime(
-        d.source, d.category, d.geom, d.occurred_at, d.time_precision, p_city.time_zone
+        d.source, d.category, d.published_category, d.geom, d.occurred_at, d.time_precision, p_city.time_zone
     ) as s
     where not s.is_hidden and s.geom && p_box and s.occurred_at >= p_since
         and s.occurred_at < case d.source when 'people' then p_people_until else p_until end;

@@ -13,9 +13,8 @@ begin
         ))
     into box, until
     from (
-        select l.shift_m, l.time_unit from core.precision_levels as l where l.level in (select r.level from core.crime_precision as r)
-        union all
-        select 0, 'day'
+        select l.shift_m, l.time_unit from core.precision_levels as l
+        where l.level = 'street' or l.level in (select r.level from core.crime_precision as r)
     ) as v;
 end
 $$;

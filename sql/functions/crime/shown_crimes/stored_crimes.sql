@@ -1,6 +1,8 @@
 create or replace function core.stored_crimes(
     p_box geometry, p_cells text[], p_since timestamptz, p_until timestamptz, p_reported timestamptz[]
-) returns table (source text, category text, geom geometry, occurred_at timestamptz, time_precision text)
+) returns table (
+    source text, category text, published_category text, geom geometry, occurred_at timestamptz, time_precision text
+)
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
@@ -10,7 +12,7 @@ set max_parallel_workers_per_gather = '0'
 as $$
 begin
     return query
-    select d.source, d.category, d.geom, d.occurred_at, d.time_precision
+    select d.source, d.category, d.published_category, d.geom, d.occurred_at, d.time_precision
     from core.crime_data as d
     where (d.occurred_at >= p_since and d.occurred_at < p_until or d.occurred_at = any(p_reported) and d.source = 'people')
         and d.cell = any(p_cells)

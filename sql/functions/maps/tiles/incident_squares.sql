@@ -25,7 +25,9 @@ begin
     select s.x, s.y, count(*), count(*) filter (where c.is_street_violence)
     from core.crime_data as d
     inner join core.crime_categories as c on c.category = d.category
-    cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, p_city.time_zone) as w
+    cross join lateral core.shown_crime(
+        d.source, d.category, d.published_category, d.geom, d.occurred_at, d.time_precision, p_city.time_zone
+    ) as w
     cross join lateral (
         select
             floor((st_x(w.geom) + 180) / v_side)::integer as x,

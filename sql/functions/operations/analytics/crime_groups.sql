@@ -40,7 +40,9 @@ begin
         from core.crime_data as d
         -- core.shown_crime needs a time zone only to coarsen the time, which is not used here, so any zone will do. The
         -- filters below can use the stored time, because coarsening never moves a crime to another month.
-        cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, 'UTC') as s
+        cross join lateral core.shown_crime(
+            d.source, d.category, d.published_category, d.geom, d.occurred_at, d.time_precision, 'UTC'
+        ) as s
         where d.occurred_at >= v_since
             and d.occurred_at < v_until
             and (v_cells is null or d.cell = any(v_cells))

@@ -31,7 +31,9 @@ begin
             s.occurred_at, s.occurred_at at time zone v_zone as local_time,
             v_starts[width_bucket(d.occurred_at, v_starts)] as period_start, s.geom, d.category, s.time_precision
         from core.crime_data as d
-        cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, v_zone) as s
+        cross join lateral core.shown_crime(
+            d.source, d.category, d.published_category, d.geom, d.occurred_at, d.time_precision, v_zone
+        ) as s
         where d.occurred_at >= v_since and d.occurred_at < v_until and (v_cells is null or d.cell = any(v_cells))
             -- Other cities may share these leaves, and the spatial index skips their crimes.
             and d.geom && v_box

@@ -8,7 +8,7 @@ select
     coalesce(array_agg(k.category) filter (where h.is_hidden), '{}')
 from unnest(p_sources) as s (source)
 cross join core.crime_categories as k
-cross join lateral core.shown_crime(s.source, k.category, null, null, null, 'UTC') as h
+cross join lateral core.shown_crime(s.source, k.category, null, null, null, null, 'UTC') as h
 left join core.source_categories as p on p.source = s.source and p.category = k.category
 $$;
 

@@ -25,7 +25,9 @@ begin
                 and core.week_part(core.week_hour(s.occurred_at, p_time_zone)) = p_week_part) as at_that_time
         from core.crime_data as d
         inner join core.crime_categories as k on k.category = d.category
-        cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, p_time_zone) as s
+        cross join lateral core.shown_crime(
+            d.source, d.category, d.published_category, d.geom, d.occurred_at, d.time_precision, p_time_zone
+        ) as s
         -- Filter on the stored time and position first, so that partition pruning and the index apply. This is only a
         -- prefilter: the coarsened time and position from core.shown_crime decide whether and where a crime is counted.
         where d.occurred_at >= v_since and d.occurred_at < v_stored_until and d.cell = any(v_regions)

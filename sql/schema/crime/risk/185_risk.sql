@@ -15,11 +15,13 @@ create table if not exists core.crime_changes (
     category text not null,
     geom geometry (point, 4326) not null,
     is_by_people boolean not null default false,
-    source text not null default ''
+    source text not null default '',
+    published_category text not null default ''
 );
 comment on table core.crime_changes is 'Crimes that were added or removed since the last core.refresh_risk().';
 comment on column core.crime_changes.sign is '1 for an added crime, -1 for a removed one. A correction is one row of each.';
 comment on column core.crime_changes.source is 'The crime''s source, which selects the rules of core.crime_precision.';
+comment on column core.crime_changes.published_category is 'The publisher''s name for the crime, which decides whether its place is public.';
 comment on column core.crime_changes.is_by_people is 'Whether a user reported the crime, that is, its source is `people`.';
 
 create table if not exists core.city_risk (

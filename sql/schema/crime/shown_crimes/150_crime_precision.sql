@@ -22,7 +22,7 @@ create table if not exists core.crime_precision (
     level text not null references core.precision_levels on delete restrict,
     primary key (source, category)
 );
-comment on table core.crime_precision is 'Rules for how precisely the place and time of crimes are shown. They apply to crimes_near, the incident counts of routes, analyses, map tiles and the analysts'' views. If several rows match a crime, a row that names both its source and its category applies, or else the coarsest row. A crime that matches no row is shown as published.';
+comment on table core.crime_precision is 'Rules for how precisely the place and time of crimes are shown. They apply to crimes_near, the incident counts of routes, analyses, map tiles and the analysts'' views. If several rows match a crime, a row that names both its source and its category applies, or else the coarsest row. Unless a row names its category, a crime whose name is not in core.public_crime_names is shown at least as coarsely as "street".';
 comment on column core.crime_precision.source is 'The crimes to which the rule applies: those of one source, those of all police forces of one publisher, or * for every source.';
 comment on column core.crime_precision.category is 'One of core.crime_categories, or * for every category. A rule for sexual offence also matches human trafficking.';
 comment on column core.crime_precision.level is 'One of "exact" (as published), "street" (position on a 100 m grid, time truncated to the day), "area" (1 km grid, truncated to the month) or "hidden". A hidden crime is only counted in the analysts'' k-anonymous views, in groups of at least k crimes.';

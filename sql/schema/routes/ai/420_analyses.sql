@@ -153,7 +153,7 @@ grant select, insert, update on core.cell_figures_kept to saferoute_api, saferou
 grant select (city_id, refreshed_at, absent_periods) on core.city_risk to saferoute_api, saferoute_tasks;
 -- Workers need these columns to count crimes for the overnight batch of texts. They get no column that reveals who
 -- reported a crime.
-grant select (source, occurred_at, time_precision, category, cell, geom) on core.crime_data to saferoute_tasks;
+grant select (source, occurred_at, time_precision, category, published_category, cell, geom) on core.crime_data to saferoute_tasks;
 grant select on core.crime_categories to saferoute_tasks;
 grant select on core.route_analyses to saferoute_tasks;
 grant select, insert, delete on core.text_batches to saferoute_tasks;

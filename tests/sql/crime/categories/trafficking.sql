@@ -23,7 +23,7 @@ select is_empty(
 );
 
 create function pg_temp.shown(p_category text, p_source text default 'police') returns text language sql as $$
-select core.shown_crime(p_source, p_category, st_point(-77.06043, 38.87031, 4326), '2016-01-20 22:17Z', 'exact', 'UTC')::text
+select core.shown_crime(p_source, p_category, p_category, st_point(-77.06043, 38.87031, 4326), '2016-01-20 22:17Z', 'exact', 'UTC')::text
 $$;
 select is(pg_temp.shown('human trafficking'), pg_temp.shown('sexual offence'), 'it is coarsened like a sexual offence');
 insert into core.crime_precision values ('police', 'sexual offence', 'hidden'), ('*', 'human trafficking', 'area');

@@ -1,0 +1,39 @@
+create or replace function core.speaks_of_private_life(p_name text) returns boolean
+language sql immutable strict parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+-- The patterns read the name as written, because core.crime_words turns "feminicidio" into plain "homicide". Each
+-- group has the beginnings of words in English, Spanish and Portuguese, French, and German, and then Hindi words.
+select core.plain_crime_name(p_name) ~ any(array[
+    -- A home
+    '(?x) \m( home | hous(e|ing) | dwell | res\M | resid | rsd | apartment | apt\M | flats?\M | condo | bedroom
+        | [a-z]{0,2}habit | occupied | domest | dom\M | shelter | refuge
+        | casas?\M | hogar | domicil | vivienda | morad | allanamiento | apartamento | departamento | piso | lar\M
+        | maison | logement | appartement | foyer
+        | haus | haeus | heim | [a-z]*wohn )
+    | घर | गृह | मकान | आवास | निवास | फ्लैट',
+    -- A partner or a relative
+    '(?x) \m( partner | spous | wife | husband | (boy|girl)friend | dating | intimate | marital | ex\M | famil
+        | relative | parent | elder | caregiver | dowry | hono(u)?r | d\W?v\M | f\W?v\M | ipv\M
+        | pareja | conyug | espos[ao] | marido | novi[ao] | genero | machis | intrafamil | vif\M | fem(in)?icid
+        | parricid | companheir | parceir | namorad | conjug | penha | idos[ao] | ancian
+        | conjoint | epou[sx] | compagn | concubin
+        | ehe | [a-z]+(partner|familie) | beziehung | angehoe?rig )
+    | पति | पत्नी | साथी | दहेज | परिवार | पारिवारिक | ससुराल',
+    -- A child
+    '(?x) \m( child | chld | kids?\M | minors?\M | juv | infan | baby | youth | underage
+        | menor | nin[oa]s?\M | crianca | adolesc | vulnera
+        | enfan | mineur
+        | kind(er|es|s|\M) | minderjae?hrig | jugend | schutzbefohl )
+    | बच्च | बाल | शिशु | किशोर',
+    -- Stalking, abuse, and the orders that protect a victim
+    '(?x) stalk | \m( harr?ass | abus[eo] | cruel | neglect | protecti | restraining | sex | voyeur
+        | acos[oa] | acech | hostig | maltrat | persegui | assedio | maus\W+tratos | protetiva | proteccion
+        | harcel | maltrait | traque
+        | nachstell | misshandl | gewaltschutz )
+    | पीछा | स्टॉकिंग | उत्पीडन | क्रूरता | यौन'
+])
+$$;
+
+comment on function core.speaks_of_private_life(text) is
+'Returns whether the name of a crime mentions a home, a partner, a child or stalking. The words are model-labelled.';
