@@ -36,7 +36,7 @@ cross join lateral (select st_area(st_intersection(g.geom, (p_city).walkable_bou
 where m.mapped_m2 < st_area(g.geom::geography) / 2 or (
     select sum(st_length(st_intersection(e.geom, g.geom)::geography)) > m.mapped_m2 / 500
     from core.road_edges as e
-    where e.city_id = (p_city).city_id and st_intersects(g.geom, e.geom) and e.highway in ('residential', 'living_street', 'unclassified', 'tertiary')
+    where e.city_id = (p_city).city_id and st_intersects(g.geom, e.geom) and core.is_neighbourhood_street(e.highway)
 )
 $$;
 

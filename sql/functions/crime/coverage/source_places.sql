@@ -10,11 +10,11 @@ begin
     return query
     select st_point(avg(p.lon), avg(p.lat), 4326), count(*)
     from (
-        select st_x(d.geom) as lon, st_y(d.geom) as lat from core.crime_data as d
+        select d.source_id, st_x(d.geom) as lon, st_y(d.geom) as lat from core.crime_data as d
         where d.source = p_source and d.geom && p_box and (v_cells is null or d.cell = any(v_cells))
-        union all
-        -- A dry run has not stored its rows.
-        select st_x(c.geom), st_y(c.geom) from core.crime_candidates as c
+        union
+        -- A dry run has not stored its rows. Any other import has, and they must not count twice.
+        select c.source_id, st_x(c.geom), st_y(c.geom) from core.crime_candidates as c
         where c.source = p_source and c.action in ('loaded', 'replaced') and c.geom && p_box
     ) as p
     group by floor(p.lon * 1000), floor(p.lat * 1000);

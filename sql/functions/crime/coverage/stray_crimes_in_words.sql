@@ -10,10 +10,11 @@ select array(
         array_to_string((array_agg(left(d.district, 40) order by d.crimes desc, d.district))[:5], ', '),
         case when count(*) > 5 then ' and others' end)
     from core.crime_coverage as v
+    cross join lateral st_transform(v.area, p_city.utm_srid) as u (area)
     cross join lateral (
         select coalesce(p.district, 'outlying places') as district, sum(p.crimes) as crimes
         from core.reporting_places(v.source, p_city.utm_srid) as p
-        where p.is_stray
+        where p.is_stray or (p.district is null and not st_covers(u.area, p.geom))
         group by p.district
     ) as d
     where v.city_id = p_city.city_id and v.area_method = 'hull' and core.reports_on(v.source) is null
@@ -23,4 +24,4 @@ select array(
 $$;
 
 comment on function core.stray_crimes_in_words(core.cities) is
-'Returns a note for the import summary about each source whose stray crimes (see core.reporting_places) were left out of its covered area.';
+'Returns a note for the import summary about each source whose stray crimes (see core.reporting_places and core.narrowed_coverage) were left out of its covered area.';
