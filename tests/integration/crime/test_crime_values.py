@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import psycopg
 import pytest
 
-from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.loading import Intent, Request, load
 from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.postgres import owners_conninfo
@@ -147,6 +147,29 @@ def test_the_victims_of_a_crime_count_once_also_if_they_were_stored(owner, write
     assert stored(few) == 305, "a few repeated ids may be mistakes of the publisher"
     victims = [row | {"Age": age} for n, row in enumerate(rows) for age in range(1 + n % 3)]
     assert stored([*victims, victims[9] | {"Offence": "Arson"}]) == 301
+
+
+@pytest.mark.parametrize(("earlier", "incidents", "repeats"), [(0, 16, 8), (0, 3, 1), (40, 60, 1)])
+@pytest.mark.usefixtures("owner")
+def test_the_victims_in_a_small_file_count_once(write, own_db, earlier, incidents, repeats):
+    def loaded(rows):
+        request = Request("Louis", **MAP | {"source": "persons"}, intent=Intent.ADD)
+        return load(owners_conninfo(own_db), write(rows), request, refreshes_risk=False).loaded
+
+    rows = crimes(earlier + incidents)
+    if earlier:
+        assert loaded(rows[:earlier] * 2) == earlier
+    assert loaded(rows[earlier:] + rows[-repeats:]) == incidents
+
+
+@pytest.mark.parametrize(
+    "shape", ['{{"coordinates": [[{}, {}]], "type": "MultiPoint"}}', "MULTIPOINT (({} {}))"]
+)
+def test_a_column_of_multipoints_with_one_point_is_guessed(tried, shape):
+    rows = crimes(60)
+    for row in rows:
+        row["geometry"] = shape.format(row.pop("lon"), row.pop("lat"))
+    assert tried(rows, source="shapes").loaded == 60
 
 
 @pytest.mark.parametrize(

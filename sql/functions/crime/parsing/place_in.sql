@@ -16,8 +16,14 @@ begin
         return core.lon_lat(core.coordinate(v_parts[1], p_is_degrees), core.coordinate(v_parts[2], p_is_degrees), p_srid);
     end if;
 
-    -- Drop the address that may precede the last pair of brackets.
-    v_text := btrim(coalesce(substring(v_text from '[[(]([^][()]*)[])][\s}]*$'), v_text));
+    -- A MultiPoint of one point has a second pair of brackets. One of several points keeps them, and is not read.
+    v_text := regexp_replace(v_text, '([[(]) *[[(]([^][()]*)[])] *([])])', '\1\2\3');
+    -- Take the coordinates of GeoJSON, or drop the address that may precede the last pair of brackets.
+    v_text := btrim(coalesce(
+        substring(v_text from '(?i)\mcoordinates["'']? *: *\[([^][]*)\]'),
+        substring(v_text from '[[(]([^][()]*)[])][\s}]*$'),
+        v_text
+    ));
     v_parts := case
         when strpos(v_text, ';') > 0 then string_to_array(v_text, ';')
         when strpos(v_text, ', ') > 0 then string_to_array(v_text, ', ')
@@ -29,7 +35,7 @@ begin
     v_first := core.coordinate(btrim(v_parts[1]), p_is_degrees);
     v_second := core.coordinate(btrim(v_parts[2]), p_is_degrees);
     v_as_lon_lat := core.lon_lat(v_first, v_second, p_srid);
-    if p_text ~* '\mpoint|\mcoordinates\M' or v_parts[1] ~* '[ew]' then
+    if p_text ~* '\m(multi)?point|\mcoordinates\M' or v_parts[1] ~* '[ew]' then
         return v_as_lon_lat;
     end if;
     v_as_lat_lon := core.lon_lat(v_second, v_first, p_srid);
@@ -42,4 +48,4 @@ end
 $$;
 
 comment on function core.place_in(text, integer, boolean, geometry) is
-'Parses a text that holds both coordinates: (51.5, -0.1), POINT (-0.1 51.5) or 51.5;-0.1, optionally after an address. If the format does not fix the order, the order nearer to p_near is used. Returns null if there are not two numbers.';
+'Parses a text that holds both coordinates: (51.5, -0.1), POINT (-0.1 51.5) or 51.5;-0.1, optionally after an address, or GeoJSON. A MultiPoint must have one point. If the format does not fix the order, the order nearer to p_near is used. Returns null if there are not two numbers.';
