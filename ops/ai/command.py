@@ -11,6 +11,7 @@ import typer
 
 from ops.ai import invoices as ai_invoices
 from ops.ai import reconciling as ai_reconciling
+from ops.loading.crimes.decoding import Encoding
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
 
@@ -168,6 +169,7 @@ def reconcile(
     project: Annotated[
         str | None, typer.Option(help="Only this project, if the account has several.")
     ] = None,
+    encoding: Encoding = None,
     as_json: console.AsJson = False,
 ) -> None:
     """Compare the provider's invoice with the model calls that we recorded. This changes nothing.
@@ -177,7 +179,9 @@ def reconcile(
     for rounding.
     """
     begins = None if month is None else _period(month, "month")[0]
-    invoice = ai_invoices.read(file, begins, None if rate is None else _rate(rate), project)
+    invoice = ai_invoices.read(
+        file, begins, None if rate is None else _rate(rate), project, encoding
+    )
     span = f"{invoice.begins} until {invoice.ends}"
     with upkeep.connect() as connection:
         compared = ai_reconciling.compare(connection, invoice)

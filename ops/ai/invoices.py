@@ -137,7 +137,11 @@ def alike(model: str) -> str:
 
 
 def read(
-    path: Path, month: date | None = None, rate: Decimal | None = None, project: str | None = None
+    path: Path,
+    month: date | None = None,
+    rate: Decimal | None = None,
+    project: str | None = None,
+    encoding: str | None = None,
 ) -> Invoice:
     """Read an invoice that covers one month or a range of days.
 
@@ -154,7 +158,7 @@ def read(
                 ]
                 rows = iter((found or sheets or [[]])[0])
             else:
-                rows = crime_text.rows(stream, KINDS, most)
+                rows = crime_text.rows(stream, KINDS, most, encoding)
             return _invoice(rows, month, rate, project)
     except FileError as error:
         raise FileError(f"{path.name} {error}") from error

@@ -9,7 +9,7 @@ from typer import Argument, Option, echo
 
 from ops.loading.areas import guessing, naming, outlines, reading
 from ops.loading.areas.columns import Column, clean
-from ops.loading.crimes import text as crime_text
+from ops.loading.crimes.decoding import Encoding
 from ops.loading.crimes.formats import FileError
 from ops.shared import upkeep
 from ops.shared.console import DryRun, print_summary, printable
@@ -42,9 +42,7 @@ def import_areas(
     name: Annotated[
         str | None, Option(help="The column that names each area. It is guessed by default.")
     ] = None,
-    encoding: Annotated[
-        str | None, Option(help="The file's encoding, such as windows-1250.")
-    ] = None,
+    encoding: Encoding = None,
     dry_run: DryRun = False,
 ) -> None:
     """Load wards or districts, so that analysts can count crimes in them.
@@ -54,10 +52,6 @@ def import_areas(
     if layer is not None and not layer.strip():
         raise OperatorError("--layer is empty: leave it out, or name the set of areas")
     layer = layer and layer.strip()
-    try:
-        "".encode(encoding or "utf-8")
-    except LookupError:
-        raise OperatorError(f"--encoding {encoding} is not known: try windows-1250") from None
     source = reading.find(file, layer)
     try:
         with bar("Reading the shapes"):
@@ -92,7 +86,7 @@ def _load(found: reading.Layer, layer: str, heading: str | None, dry_run: bool) 
     left_out = drawn.left_out | names.left_out
     if not names.by_row:
         raise _nothing_left(found, left_out)
-    notes = _check_spelling(names) if found.is_encoding_guessed else []
+    notes = []
     if is_mercator:
         notes.append("The coordinates are not degrees, and were read as Web Mercator.")
     try:
@@ -136,20 +130,6 @@ def _store(
         [stored] = upkeep.rows(connection, store, [layer, list(names.by_row.values()), shapes])
         far = [name for (name,) in connection.execute(_FAR, [stored["city"], layer])]
         return stored | {"far": far}
-
-
-def _check_spelling(names: naming.Names) -> list[str]:
-    """Return a note on names in a guessed encoding. Raises FileError if one is plainly garbled."""
-    samples = [name for name in names.by_row.values() if not name.isascii()]
-    if garbled := next(filter(crime_text.is_garbled, samples), None):
-        raise FileError(
-            f"has the garbled name {garbled}: name its encoding, such as --encoding windows-1250 "
-            "or shift-jis"
-        )
-    return [
-        f"The file does not state its encoding. If {name} is misspelt, add --encoding."
-        for name in samples[:1]
-    ]
 
 
 def _changes(names: naming.Names, drawn: outlines.Outlines, far: list[str]) -> list[str]:

@@ -16,13 +16,19 @@ from ops.loading.crimes.formats import FileError
 
 # ArcGIS writes a shape's values only into an HTML table in its description.
 _TABLE_ROW = re.compile(r"<t[dh][^<>]*>([^<]+)</t[dh]>\s*<td[^<>]*>([^<]*)</td>", re.IGNORECASE)
+_NAME_IT = "name it, as in --encoding windows-1252 or --encoding shift-jis"
+_ENCODING_ERRORS = (
+    expat.errors.XML_ERROR_INVALID_TOKEN,
+    expat.errors.XML_ERROR_INCORRECT_ENCODING,
+    expat.errors.XML_ERROR_UNKNOWN_ENCODING,
+)
 _OUTER_RINGS, _HOLES = "outerBoundaryIs/*/coordinates", "innerBoundaryIs/*/coordinates"
 
 
-def placemarks(text: str) -> Iterator[tuple[Any, dict[str, str]]]:
+def placemarks(xml: str | bytes) -> Iterator[tuple[Any, dict[str, str]]]:
     """Yield each placemark's shape, which is None if it is unreadable, and its values."""
     points = 0
-    for folder in _parse(text).iter():
+    for folder in _parse(xml).iter():
         folder_name = folder.findtext("name", "")
         for mark in folder.findall("Placemark"):
             name, about = mark.findtext("name", ""), mark.findtext("description", "")
@@ -36,22 +42,33 @@ def placemarks(text: str) -> Iterator[tuple[Any, dict[str, str]]]:
             yield _shape(mark), values
 
 
-def _parse(text: str) -> Element:
+def _parse(xml: str | bytes) -> Element:
     """Parse XML without namespaces, because ArcGIS uses a prefix that it does not declare."""
-    if "<!ENTITY" in text:
-        raise FileError("defines XML entities, which KML does not use: save it as GeoJSON")
     tree, parser = TreeBuilder(), expat.ParserCreate()
+    parser.EntityDeclHandler = _refuse_entity
     parser.StartElementHandler = lambda tag, values: tree.start(tag.rpartition(":")[2], values)
     parser.EndElementHandler = lambda tag: tree.end(tag.rpartition(":")[2])
     parser.CharacterDataHandler = tree.data
     try:
-        parser.Parse(text.lstrip(), True)
+        parser.Parse(xml.lstrip(), True)
+    except (ValueError, LookupError) as error:
+        raise FileError(
+            f"declares an encoding in line 1 that the XML parser lacks: {_NAME_IT}"
+        ) from error
     except expat.ExpatError as error:
-        raise FileError(f"is cut off or damaged: {error}. Download it again") from error
+        advice = f". Or, if its text is in another encoding, {_NAME_IT}"
+        raise FileError(
+            f"is cut off or damaged: {error}. Download it again"
+            + (advice if expat.ErrorString(error.code) in _ENCODING_ERRORS else "")
+        ) from error
     root = tree.close()
     if root.find(".//Placemark//Placemark") is not None:
         raise FileError("is damaged: it has a placemark within a placemark. Download it again")
     return root
+
+
+def _refuse_entity(*_: object) -> None:
+    raise FileError("defines XML entities, which KML does not use: save it as GeoJSON")
 
 
 def _count_points(polygon: Element) -> int:

@@ -1,19 +1,16 @@
 """Read the shapes of a boundary file, and their values."""
 
 import io
-import json
 import re
 import warnings
-from contextlib import suppress
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 from ops.loading.areas import kml, limits
-from ops.loading.crimes import files, geojson, kinds, layers, sources, tables
+from ops.loading.crimes import decoding, files, geojson, kinds, layers, sources, tables
 from ops.loading.crimes.formats import FileError, plain
-from ops.loading.crimes.text import with_windows_1252
 
 KINDS = "GeoJSON, TopoJSON, ArcGIS JSON, KML, a shapefile or a GeoPackage"
 NO_POLYGONS = "holds no polygons: wards and districts must be areas, not lines or points"
@@ -31,7 +28,6 @@ _SUFFIXES = [
     re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
     for suffixes in ("geojson|shp|gpkg|zip", "kml|kmz|topojson|json")
 ]
-_XML_ENCODING = re.compile(rb"""\s*<\?xml[^>]*encoding=["']([\w-]+)""")
 
 
 @dataclass
@@ -41,7 +37,6 @@ class Layer:
     shapes: Any
     columns: dict[str, list[str]]
     name: str | None = None
-    is_encoding_guessed: bool = False
 
 
 def find(path: Path, layer: str | None) -> layers.Source:
@@ -75,45 +70,40 @@ def read(source: layers.Source, layer: str | None, encoding: str | None) -> Laye
         if (kind := _kind(source)) is None:
             raise FileError(f"is not {KINDS}: save it as one of these")
         with source.open("rb") as packed:
-            stream, is_guessed = files.unpacked(packed), False
-            if kind in _MARKS:
-                layers.copy_at_most(stream, whole := io.BytesIO(), most)
-                text, is_guessed = _decode(whole.getvalue(), encoding)
-                text = text if kind == _KML else _checked_json(text, kind)
-                stream = io.BytesIO(text.encode())
+            stream = files.unpacked(packed)
             if kind == _KML:
-                found = _read_kml(text, layer)
+                found = _read_kml(_xml(stream, most, encoding), layer)
             else:
-                with layers.opened(source, stream, kind, most, needs=(".dbf",)) as copy:
+                if kind in _MARKS:
+                    stream = io.BytesIO(_checked_json(_text(stream, most, encoding), kind).encode())
+                with layers.opened(source, stream, kind, most, None, needs=(".dbf",)) as copy:
                     found = _read_with_gdal(copy, kind, layer, encoding)
     except files.BROKEN as error:
         raise FileError(f"is cut off or damaged: {error}. Download it again") from error
     if len(found.shapes) > MOST_SHAPES:
         raise FileError(f"has more than {MOST_SHAPES:,} shapes: import a part of them")
-    found.is_encoding_guessed |= is_guessed
     return found
 
 
 def _kind(source: layers.Source) -> str | None:
     with source.open("rb") as stream:
         head = files.unpacked(stream).read(kinds.HEAD)
-    text = head.decode(json.detect_encoding(head), "replace").lstrip()
+    text = decoding.letters(head).lstrip()
     marked = (kind for kind, mark in _MARKS.items() if re.match(mark, text, re.DOTALL))
     return layers.kind_of(head) or next(marked, None)
 
 
-def _decode(data: bytes, encoding: str | None) -> tuple[str, bool]:
-    """Return the text, and whether its encoding is a guess."""
-    with suppress(UnicodeError):
-        return data.decode(json.detect_encoding(data)), False
-    if not encoding and (declared := _XML_ENCODING.match(data)):
-        encoding = declared[1].decode()
-    if not encoding:
-        return with_windows_1252(data.decode("utf-8-sig", "surrogateescape")), True
-    try:
-        return data.decode(encoding), False
-    except (UnicodeError, LookupError):
-        raise FileError(f"is not in {encoding}: name its encoding with --encoding") from None
+def _text(stream: IO[bytes], most: int, encoding: str | None) -> str:
+    layers.copy_as_utf8(stream, whole := io.BytesIO(), most, encoding)
+    return whole.getvalue().decode("utf-8-sig")
+
+
+def _xml(stream: IO[bytes], most: int, encoding: str | None) -> str | bytes:
+    """Return XML as bytes, whose parser reads their declared encoding, unless one is given."""
+    if encoding:
+        return _text(stream, most, encoding)
+    layers.copy_at_most(stream, whole := io.BytesIO(), most)
+    return whole.getvalue()
 
 
 def _checked_json(text: str, kind: str) -> str:
@@ -124,11 +114,11 @@ def _checked_json(text: str, kind: str) -> str:
     return geojson.corrected(text) if kind == layers.GEOJSON else text
 
 
-def _read_kml(text: str, folder: str | None) -> Layer:
+def _read_kml(xml: str | bytes, folder: str | None) -> Layer:
     """Read the placemarks of `folder`, or all of them if there is no such folder."""
     import numpy as np
 
-    marks = list(islice(kml.placemarks(text), MOST_SHAPES + 1))
+    marks = list(islice(kml.placemarks(xml), MOST_SHAPES + 1))
     if folder and len(marks) <= MOST_SHAPES:
         marks = [mark for mark in marks if plain(mark[1]["folder"]) == plain(folder)] or marks
     headings = dict.fromkeys(heading for _, values in marks for heading in values)
@@ -143,6 +133,7 @@ def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | N
     import shapely
 
     dataset = _DRIVERS.get(kind, "") + str(path)
+    is_undecoded = layers.is_decoded_by_us(path, encoding)
     with warnings.catch_warnings(action="ignore"):
         if kind == layers.SHAPEFILE and not path.with_suffix(".shx").exists():
             _rebuild_index(path)
@@ -151,7 +142,7 @@ def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | N
         about, _, drawn, values = pyogrio.raw.read(
             dataset,
             layer=name,
-            encoding=encoding if kind == layers.SHAPEFILE else None,
+            encoding=layers.BYTES if is_undecoded else None,
             force_2d=True,
             max_features=MOST_SHAPES + 1,
             datetime_as_string=True,
@@ -162,13 +153,16 @@ def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | N
         shapes = shapely.from_wkb(drawn, on_invalid="fix")
     if len(values) > tables.MOST_COLUMNS:
         raise FileError(tables.TOO_WIDE)
-    is_guessed = kind == layers.SHAPEFILE and not (encoding or path.with_suffix(".cpg").exists())
-    respell = _respell if is_guessed else str
-    columns = {
-        respell(heading): [respell(layers.as_text(value)) for value in column.tolist()]
+    columns = [
+        [heading, *map(layers.as_text, column.tolist())]
         for heading, column in zip(about["fields"], values, strict=True)
-    }
-    return Layer(in_degrees(shapes, about["crs"]), columns, name, is_guessed)
+    ]
+    if is_undecoded:
+        rows = enumerate(zip(*columns, strict=True))
+        decoded = [layers.decoded(fields, encoding, number) for number, fields in rows]
+        columns = [list(column) for column in zip(*decoded, strict=True)]
+    by_heading = {heading: texts for heading, *texts in columns}
+    return Layer(in_degrees(shapes, about["crs"]), by_heading, name)
 
 
 def _rebuild_index(shapefile: Path) -> None:
@@ -179,14 +173,6 @@ def _rebuild_index(shapefile: Path) -> None:
         pyogrio.list_layers(shapefile)
     finally:
         pyogrio.set_gdal_config_options({"SHAPE_RESTORE_SHX": None})
-
-
-def _respell(text: str) -> str:
-    """Read as UTF-8, or else as Windows-1252, the text that GDAL has taken for Latin-1."""
-    try:
-        return _decode(text.encode("latin-1"), None)[0]
-    except UnicodeEncodeError:  # The .dbf file names another code page.
-        return text
 
 
 def in_degrees(shapes: Any, system: str | None) -> Any:

@@ -13,6 +13,7 @@ from common.settings import settings
 from ops.database.partitions.regions import fill_after_import
 from ops.database.risk import proof, refresh_risk
 from ops.loading.crimes import sources as crime_sources
+from ops.loading.crimes.decoding import Encoding
 from ops.loading.crimes.formats import FileError, FormatName, wanted
 from ops.loading.crimes.layers import Source
 from ops.loading.crimes.loading import Intent, Request, load
@@ -80,10 +81,7 @@ def import_crime(
             "It also confirms hours that look doubtful."
         ),
     ] = None,
-    encoding: Annotated[
-        str | None,
-        Option(help="The encoding of a text file or shapefile, such as windows-1250."),
-    ] = None,
+    encoding: Encoding = None,
     keep_piles: Annotated[
         bool,
         Option(
@@ -117,13 +115,6 @@ def import_crime(
     wanted(format_name, mapping, source)  # Reject an invalid --map before any file is read.
     if replaces and adds:
         raise OperatorError("--replace and --add contradict each other: give only one")
-    if encoding is not None:
-        try:
-            "".encode(encoding)
-        except LookupError as error:
-            raise OperatorError(
-                f"--encoding {encoding} is not known: try a name such as windows-1250"
-            ) from error
     is_day_first = None if dates is None else dates is Dates.DAY_FIRST
     request = Request(
         city,

@@ -7,13 +7,14 @@ import hashlib
 import lzma
 import zipfile
 import zlib
+from collections import deque
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing, contextmanager
-from itertools import chain, islice
+from itertools import chain, islice, takewhile
 from pathlib import Path
 from typing import IO, BinaryIO, cast
 
-from ops.loading.crimes import kinds, layers
+from ops.loading.crimes import decoding, kinds, layers
 from ops.loading.crimes import text as crime_text
 from ops.loading.crimes import workbooks as crime_workbooks
 from ops.loading.crimes.formats import FileError, Format, choose
@@ -73,7 +74,7 @@ def rows(
     path: Source,
     stream: IO[bytes],
     formats: Sequence[Format],
-    decoding: crime_text.Decoding | None = None,
+    encoding: str | None = None,
 ) -> Generator[Row, None, None]:
     """Yield the header and then each row, as (line number, fields).
 
@@ -84,11 +85,10 @@ def rows(
     most = most_unpacked(size(path))
     with naming_damage(path.name), _naming_errors(path.name):
         plain = unpacked(stream)
-        decoding = decoding or crime_text.Decoding()
         kind = layers.kind_of(plain.read(kinds.HEAD))
         plain.seek(0)
         if kind:
-            with closing(layers.rows(path, plain, kind, most, decoding)) as features:
+            with closing(layers.rows(path, plain, kind, most, encoding)) as features:
                 yield from table(features, formats)
         elif crime_workbooks.is_workbook(plain, most):
             found = table(_sheet(plain, formats), formats)
@@ -99,7 +99,25 @@ def rows(
             cut = ((line, fields[: len(header)]) for line, fields in found)
             yield from crime_workbooks.without_half_dates(cut, time)
         else:
-            yield from table(crime_text.rows(plain, formats, most, decoding), formats)
+            yield from table(crime_text.rows(plain, formats, most, encoding), formats)
+
+
+def needs_encoding(path: Source) -> bool:
+    """Return whether the file has text that is not UTF-8, and whose encoding it does not state."""
+    most = most_unpacked(size(path))
+    with naming_damage(path.name), path.open("rb") as stream:
+        plain = unpacked(stream)
+        kind = layers.kind_of(plain.read(kinds.HEAD))
+        plain.seek(0)
+        try:
+            if kind in (layers.SHAPEFILE, layers.GEOPACKAGE):
+                deque(layers.rows(path, plain, kind, most, None), maxlen=0)
+            elif not crime_workbooks.is_workbook(plain, most):
+                with closing(decoding.lines(plain, None)) as lines:
+                    deque(takewhile(lambda _: plain.tell() <= most, lines), maxlen=0)
+        except FileError:
+            return True
+    return False
 
 
 @contextmanager

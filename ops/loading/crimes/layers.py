@@ -5,16 +5,16 @@ import shutil
 import tempfile
 import warnings
 import zipfile
-from collections.abc import Generator, Iterator
-from contextlib import contextmanager
+from collections.abc import Generator, Iterable, Iterator
+from contextlib import closing, contextmanager
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 from typing import IO, Any, cast
 
-from ops.loading.crimes import geojson
+from ops.loading.crimes import decoding, geojson
 from ops.loading.crimes.formats import FileError, plain
 from ops.loading.crimes.tables import MOST_COLUMNS, TOO_WIDE, Row
-from ops.loading.crimes.text import Decoding
 from ops.shared import optional
 
 Source = Path | zipfile.Path
@@ -23,9 +23,14 @@ Source = Path | zipfile.Path
 GEOJSON, SHAPEFILE, GEOPACKAGE = ".geojson", ".shp", ".gpkg"
 _POSITION = ["x", "y"]
 _SHAPEFILE_PARTS = (".shx", ".dbf", ".prj", ".cpg")
-_GEOJSON = re.compile(rb'(\xef\xbb\xbf)?\s*\{.*"(FeatureCollection"|features"\s*:)', re.DOTALL)
+_GEOJSON = re.compile(r'\s*\{.*"(FeatureCollection"|features"\s*:)', re.DOTALL)
 _JSON_KEY = re.compile(rb'"([^"]{1,200})"\s*:')
 _UNKNOWN_SYSTEM = "states a coordinate system that is not known: save it in WGS 84"
+BYTES = "ISO-8859-1"
+"""The encoding in which GDAL hands over each byte of a shapefile's text as one character."""
+_CODE_PAGE_AT = 29
+_NO_CODE_PAGE = (b"\x00", b"\x57")
+"""Byte 29 of a .dbf file names its code page. 0x57 only means "that of its author's Windows"."""
 _BATCH_ROWS = 5000
 _ENDS = 4096
 """The number of bytes at each end of a GeoJSON file that are searched for marks of paging."""
@@ -38,7 +43,7 @@ def kind_of(head: bytes) -> str | None:
     if head.startswith(b"SQLite format 3") and head.startswith(b"GP", 68):
         return GEOPACKAGE
     # Exclude ArcGIS JSON, which also has "features" but is not GeoJSON.
-    return GEOJSON if _GEOJSON.match(head) and b'"esri' not in head else None
+    return GEOJSON if _GEOJSON.match(decoding.letters(head)) and b'"esri' not in head else None
 
 
 def companions(path: Source) -> dict[str, Source]:
@@ -57,7 +62,7 @@ def companions(path: Source) -> dict[str, Source]:
 
 
 def rows(
-    path: Source, stream: IO[bytes], kind: str, most: int, decoding: Decoding
+    path: Source, stream: IO[bytes], kind: str, most: int, encoding: str | None
 ) -> Generator[Row, None, None]:
     """Yield a header row and then one row per feature, each as (feature number, fields).
 
@@ -65,21 +70,44 @@ def rows(
     the file states its coordinate system. They are empty for lines and polygons. Raises FileError
     if the file cannot be read.
     """
-    is_assumed = kind == SHAPEFILE and not decoding.encoding and ".cpg" not in companions(path)
-    with opened(path, stream, kind, most) as copy:
-        for number, fields in _points(copy, kind, decoding.encoding):
-            if is_assumed and (odd := [text for text in fields if not text.isascii()]):
-                decoding.assumed = (
-                    f"No .cpg file names the encoding: feature {number} has {odd[0][:60]!r}. "
-                    "If that is misspelt, import it again with --encoding"
-                )
-                is_assumed = False
-            yield number, fields
+    with opened(path, stream, kind, most, encoding) as copy:
+        if not is_decoded_by_us(copy, encoding):
+            yield from _points(copy, kind, None)
+            return
+        for number, fields in _points(copy, kind, BYTES):
+            yield number, decoded(fields, encoding, number)
+
+
+def is_decoded_by_us(path: Path, encoding: str | None) -> bool:
+    """Return whether this is a shapefile whose encoding the operator names, or which states none.
+
+    GDAL would take such text for Latin-1, or drop the bytes that do not fit the encoding.
+    """
+    if path.suffix != SHAPEFILE:
+        return False
+    with path.with_suffix(".dbf").open("rb") as table:
+        table.seek(_CODE_PAGE_AT)
+        is_stated = table.read(1) not in _NO_CODE_PAGE or path.with_suffix(".cpg").exists()
+    return encoding is not None or not is_stated
+
+
+def decoded(fields: Iterable[str], encoding: str | None, feature: int) -> list[str]:
+    """Decode the fields of a feature, or the headings of feature 0, which GDAL read as BYTES."""
+    try:
+        return [field.encode(BYTES).decode(encoding or "utf-8") for field in fields]
+    except UnicodeError:
+        where = f"feature {feature}" if feature else "the names of its columns"
+        raise decoding.EncodingError(encoding, where) from None
 
 
 @contextmanager
 def opened(
-    path: Source, stream: IO[bytes], kind: str, most: int, needs: tuple[str, ...] = (".shx", ".dbf")
+    path: Source,
+    stream: IO[bytes],
+    kind: str,
+    most: int,
+    encoding: str | None,
+    needs: tuple[str, ...] = (".shx", ".dbf"),
 ) -> Iterator[Path]:
     """Yield a copy of the file for GDAL. Its errors within the block become a FileError.
 
@@ -92,7 +120,7 @@ def opened(
             f"is a shapefile without its {' and '.join(sorted(missing))} beside it: put all its "
             "files into one folder"
         )
-    with _copied(path, stream, kind, most) as copy:
+    with _copied(path, stream, kind, most, encoding) as copy:
         if kind.endswith("json") and _is_too_wide(copy):
             raise FileError(TOO_WIDE)
         if kind.endswith("json") and _is_one_page(copy):
@@ -104,7 +132,8 @@ def opened(
             yield copy
         except UnicodeDecodeError as error:
             raise FileError(
-                "has text that is not UTF-8: name its encoding, such as --encoding windows-1252"
+                "has text that is not in the encoding that it states: export it again. For a "
+                "shapefile, you can name the true one, as in --encoding windows-1252"
             ) from error
         except errors.CRSError as error:
             raise FileError(_UNKNOWN_SYSTEM) from error
@@ -135,15 +164,20 @@ def _is_one_page(path: Path) -> bool:
 
 
 @contextmanager
-def _copied(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[Path]:
+def _copied(
+    path: Source, stream: IO[bytes], kind: str, most: int, encoding: str | None
+) -> Iterator[Path]:
     """Copy the file to a temporary folder, and yield the path of the copy.
 
-    GDAL needs the file on disk, decompressed and with the right suffix.
+    GDAL needs the file on disk, decompressed and with the right suffix, and JSON in UTF-8.
     """
     with tempfile.TemporaryDirectory(prefix="saferoute-") as folder:
         copy = Path(folder, "crimes" + kind)
         with copy.open("wb") as target:
-            copy_at_most(stream, target, most)
+            if kind.endswith("json"):
+                copy_as_utf8(stream, target, most, encoding)
+            else:
+                copy_at_most(stream, target, most)
         for suffix, other in companions(path).items():
             with other.open("rb") as part, copy.with_suffix(suffix).open("wb") as target:
                 shutil.copyfileobj(part, target)
@@ -152,9 +186,20 @@ def _copied(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[P
 
 def copy_at_most(stream: IO[bytes], target: IO[bytes], most: int) -> None:
     """Copy a decompressed stream. Raises FileError if it has more than `most` bytes."""
-    while block := stream.read(1 << 20):
-        target.write(block)
-        if target.tell() > most:
+    _write(iter(partial(stream.read, 1 << 20), b""), target, most)
+
+
+def copy_as_utf8(stream: IO[bytes], target: IO[bytes], most: int, encoding: str | None) -> None:
+    """Copy text as `copy_at_most` does. Raises FileError too if it is not in this encoding."""
+    with closing(decoding.lines(stream, encoding)) as lines:
+        _write(map(str.encode, lines), target, most)
+
+
+def _write(blocks: Iterable[bytes], target: IO[bytes], most: int) -> None:
+    size = 0
+    for block in blocks:
+        size += target.write(block)
+        if size > most:
             raise FileError(
                 "expands to a suspiciously large size: if you trust it, unpack it first"
             )

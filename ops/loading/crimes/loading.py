@@ -27,7 +27,6 @@ from ops.loading.crimes.formats import (
 )
 from ops.loading.crimes.layers import Source
 from ops.loading.crimes.summary import Summary
-from ops.loading.crimes.text import Decoding
 from ops.loading.importing import importing, in_background
 from ops.shared import priority
 from ops.shared.errors import OperatorError
@@ -80,7 +79,7 @@ class Request:
     refuses_upheaval: bool = False
     """Whether to load nothing if the file would change many of the stored crimes."""
     inherits: bool = True
-    """Whether options pass from one file of the source to the next. A feed has its own."""
+    """Whether options pass to the source's next file. A feed passes on only its encoding."""
     intent: Intent | None = None
     replaced: tuple[dict[str, Any], ...] = ()
     """The periods and crimes of the command's other files, which this file must not remove."""
@@ -191,12 +190,13 @@ def _import(
             city_id = _value(connection, "select core.begin_crime_import(%s)", [request.city])
         digest = crime_files.digest(path)
         source = request.source or readings.source_of(connection, city_id, digest)
-        earlier = readings.recall(connection, city_id, source) if request.inherits else []
-        reading, how_read = _reading(connection, city_id, path, request, earlier)
-        decoding = Decoding(reading.encoding)
+        known = readings.recall(connection, city_id, source)
+        earlier = known if request.inherits else []
+        encoding = request.encoding or _remembered_encoding(path, request, source, known)
+        reading, how_read = _reading(connection, city_id, path, request, earlier, encoding)
         formats = wanted(request.format_name, reading.mapping, reading.source)
         _check_kind(connection, formats[0].kind)
-        header, chosen = staging.stage(connection, path, formats, decoding)
+        header, chosen = staging.stage(connection, path, formats, encoding)
         if crime_files.digest(path) != digest:
             raise FileError(
                 f"{path.name} changed while it was read, and nothing was loaded: "
@@ -236,8 +236,7 @@ def _import(
         with bar("Loading"):
             given = None if area is None else Json(area)
             summary = _value(connection, store, [read, given, request.dry_run])
-        if request.inherits:
-            readings.remember(connection, city_id, digest, reading)
+        readings.remember(connection, city_id, digest, reading, is_feed=not request.inherits)
     except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
         raise OperatorError(error.diag.message_primary or str(error)) from error
     except psycopg.errors.CardinalityViolation as error:  # The question of core.match_edition
@@ -250,7 +249,6 @@ def _import(
         )
     notes = [
         *how_read,
-        decoding.assumed,
         *summary["notes"],
         offsets["note"],
         twins,
@@ -308,12 +306,20 @@ def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
         )
 
 
+def _remembered_encoding(
+    path: Source, request: Request, source: str | None, known: list[readings.Reading]
+) -> str | None:
+    formats = wanted(request.format_name, request.mapping, request.source)
+    return readings.remembered_encoding(path, formats, source, known)
+
+
 def _reading(
     connection: psycopg.Connection,
     city_id: int,
     path: Source,
     request: Request,
     earlier: list[readings.Reading],
+    encoding: str | None,
 ) -> tuple[readings.Reading, list[str]]:
     """Return how the file is to be read, and notes on what was guessed or remembered."""
     formats = wanted(request.format_name, request.mapping, request.source)
@@ -325,7 +331,7 @@ def _reading(
         encoding=request.encoding,
     )
     with bar("Detecting the columns"):
-        return readings.decide(connection, city_id, path, formats, given, earlier)
+        return readings.decide(connection, city_id, path, formats, given, earlier, encoding)
 
 
 def _read_json(path: Path) -> Any:

@@ -14,12 +14,11 @@ from ops.loading.crimes import files as crime_files
 from ops.loading.crimes import guessing
 from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, choose, mapped, plain
 from ops.loading.crimes.layers import Source
-from ops.loading.crimes.text import Decoding
 
 _COMMON_NAMES = {"id", "x", "y", "lon", "lng", "long", "longitude", "lat", "latitude"}
 _REMEMBER = """
-update core.crime_loads set options = %(options)s
-where options is distinct from %(options)s and load_id = (
+update core.crime_loads set options = coalesce(options, '{}') || %(options)s
+where not coalesce(options, '{}') @> %(options)s and load_id = (
     select max(load_id) from core.crime_loads
     where city_id = %(city)s and publisher = %(source)s and file_digest = %(digest)s
 )
@@ -64,12 +63,38 @@ def source_of(connection: psycopg.Connection, city_id: int, digest: str) -> str 
     return next((source for (source,) in connection.execute(query, [city_id, digest])), None)
 
 
-def remember(connection: psycopg.Connection, city_id: int, digest: str, reading: Reading) -> None:
-    """Record how an imported file was read, for the next file of its source."""
-    names = ("mapping", "is_guessed", "time_zone", "encoding")
-    options = Jsonb({name: getattr(reading, name) for name in names})
-    values = {"options": options, "city": city_id, "source": reading.source, "digest": digest}
-    connection.execute(_REMEMBER, values)
+def remember(
+    connection: psycopg.Connection, city_id: int, digest: str, reading: Reading, is_feed: bool
+) -> None:
+    """Record how an imported file was read, for the next file of its source.
+
+    A feed records only its encoding, because its other options are in `core.feeds`.
+    """
+    names = () if is_feed else ("mapping", "is_guessed", "time_zone")
+    options = {name: getattr(reading, name) for name in names}
+    if reading.encoding:
+        options["encoding"] = reading.encoding
+    values = {"city": city_id, "source": reading.source, "digest": digest}
+    connection.execute(_REMEMBER, values | {"options": Jsonb(options)})
+
+
+def remembered_encoding(
+    path: Source, formats: Sequence[Format], source: str | None, earlier: Sequence[Reading]
+) -> str | None:
+    """Return the encoding of the file's source, unless the file can be read without it.
+
+    A publisher may change to UTF-8, which the old encoding would garble without an error.
+    """
+    named = dict.fromkeys(one.encoding for one in earlier if one.encoding)
+    if not named or not crime_files.needs_encoding(path):
+        return None
+    if source is not None and len(named) == 1:
+        return next(iter(named))
+    for name in named:
+        with suppress(FileError):
+            if _closest(earlier, _top(path, formats, name).header, source).encoding == name:
+                return name
+    return None
 
 
 def decide(
@@ -79,14 +104,16 @@ def decide(
     formats: Sequence[Format],
     given: Reading,
     earlier: Sequence[Reading],
+    encoding: str | None,
 ) -> tuple[Reading, list[str]]:
     """Complete the operator's options, and return them with notes for the summary.
 
+    `encoding` is the given or the remembered one.
     Raises FileError if a column that the operator once named is gone, or cannot be guessed.
     """
     if len(formats) == 1 and not earlier:
-        return replace(given, source=formats[0].publisher), []
-    table, encoding = _open(path, formats, given.encoding, earlier)
+        return replace(given, source=formats[0].publisher, encoding=encoding), []
+    table = _top(path, formats, encoding)
     source = given.source
     if isinstance(table.found, Format):
         source = table.found.publisher
@@ -167,41 +194,16 @@ def _needs_columns(path: Source, change: str, before: Reading) -> FileError:
     )
 
 
-def _open(
-    path: Source, formats: Sequence[Format], encoding: str | None, earlier: Sequence[Reading]
-) -> tuple[_Table, str | None]:
-    """Return the top of the file and its encoding, which is its source's unless it is Unicode."""
-    named = dict.fromkeys(one.encoding for one in earlier if one.encoding and not encoding)
-    if named and not _is_unicode(path, formats):
-        for name in named:
-            with suppress(FileError):
-                table = _top(path, formats, name)
-                if _closest(earlier, table.header, None).encoding == name:
-                    return table, name
-    return _top(path, formats, encoding), encoding
-
-
 def _top(path: Source, formats: Sequence[Format], encoding: str | None) -> _Table:
     try:
         with (
             path.open("rb") as stream,
-            closing(crime_files.rows(path, stream, formats, Decoding(encoding))) as rows,
+            closing(crime_files.rows(path, stream, formats, encoding)) as rows,
         ):
             _, header = next(rows)
     except UnknownFormatError as unknown:
         return _Table(unknown.header, unknown)
     return _Table(header, choose(formats, header))
-
-
-def _is_unicode(path: Source, formats: Sequence[Format]) -> bool:
-    decoding = Decoding()
-    try:
-        with suppress(UnknownFormatError), path.open("rb") as stream:
-            for _ in crime_files.rows(path, stream, formats, decoding):
-                pass
-    except FileError:
-        return False
-    return not decoding.assumed
 
 
 def _names(header: Sequence[str]) -> set[str]:

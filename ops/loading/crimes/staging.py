@@ -11,7 +11,6 @@ from ops.loading.crimes import headings
 from ops.loading.crimes.categories import FLAG, is_set, named_as_kinds
 from ops.loading.crimes.formats import FileError, Format, choose
 from ops.loading.crimes.layers import Source
-from ops.loading.crimes.text import Decoding
 from ops.loading.importing import importing
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError
@@ -21,12 +20,12 @@ COPY = "copy core.crime_staging (line_number, fields) from stdin"
 
 
 def stage(
-    connection: psycopg.Connection, path: Source, formats: Sequence[Format], decoding: Decoding
+    connection: psycopg.Connection, path: Source, formats: Sequence[Format], encoding: str | None
 ) -> tuple[list[str], Format]:
     """Copy the file's rows into core.crime_staging, and return its header and format."""
     with (
         path.open("rb") as stream,
-        closing(crime_files.rows(path, stream, formats, decoding)) as rows,
+        closing(crime_files.rows(path, stream, formats, encoding)) as rows,
         progress() as bars,
     ):
         reading = bars.add_task("Reading bytes", total=crime_files.size(path))

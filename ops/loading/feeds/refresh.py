@@ -104,12 +104,19 @@ def box_of(connection: psycopg.Connection, city: str) -> Box:
     return box
 
 
-def refresh(connection: psycopg.Connection, web: Web, feed: Feed) -> None:
-    """Import what has changed, and store the feed. A new feed is stored only if that succeeds."""
+def refresh(
+    connection: psycopg.Connection, web: Web, feed: Feed, encoding: str | None = None
+) -> None:
+    """Import what has changed, and store the feed. A new feed is stored only if that succeeds.
+
+    `encoding` is that of a file of crimes. Its source remembers it for later refreshes.
+    """
     try:
         with tempfile.TemporaryDirectory(dir=downloads()) as folder:
-            step = _map if feed.content == "map" else _crimes
-            fresh, grew = step(connection, web, feed, Path(folder))
+            if feed.content == "map":
+                fresh, grew = _map(connection, web, feed, Path(folder))
+            else:
+                fresh, grew = _crimes(connection, web, feed, Path(folder), encoding)
     except (OperatorError, OSError, psycopg.Error) as error:
         if feed.size is not None:
             connection.execute(_FAIL, {**asdict(feed), "error": str(error).partition("\n")[0]})
@@ -121,9 +128,11 @@ def refresh(connection: psycopg.Connection, web: Web, feed: Feed) -> None:
 
 
 def _crimes(
-    connection: psycopg.Connection, web: Web, feed: Feed, folder: Path
+    connection: psycopg.Connection, web: Web, feed: Feed, folder: Path, encoding: str | None
 ) -> tuple[Feed, bool]:
     offer = sources.look(web, feed.url, feed.row_filter, box_of(connection, feed.city))
+    if encoding and offer.tables:
+        raise FeedError("a portal states the encoding of its rows: leave out --encoding")
     # A download that reused months may have missed a correction, so its version expires.
     expiring = offer.version and f"{offer.version} in period {months.period(offer.tables)}"
     if offer.version is not None and feed.version in (offer.version, expiring):
@@ -133,6 +142,7 @@ def _crimes(
         mapping=feed.mapping,
         source=feed.source,
         time_zone=feed.time_zone,
+        encoding=encoding,
         inherits=False,
         is_counted=bool(offer.tables),
         intent=Intent.FEED if _has_all_crimes(connection, feed, offer) else None,
@@ -226,10 +236,12 @@ def _as_feed_error(error: FileError, feed: Feed, addresses: dict[Path, str]) -> 
         "if it shows an error, try again later. Otherwise use the address of its download link, "
         "or on ArcGIS Hub that of its GeoService",
     )
+    again = shlex.join(["saferoute", "feeds", "add", feed.city, feed.url])
+    if feed.size is not None and "--encoding" in problem:
+        problem += f". Give that option to `{again}`"
     if feed.size is not None and "has no column " in problem:
         # One kind for all rows would be the wrong cure for a column that was only renamed.
         problem = problem.removesuffix(f"; {ONE_KIND_HINT}")
-        again = shlex.join(["saferoute", "feeds", "add", feed.city, feed.url])
         problem += f"{'' if problem.endswith('?') else '.'} To use the new columns, run `{again}`"
     return FeedError(f"{name} {problem}")
 

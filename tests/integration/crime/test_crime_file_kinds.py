@@ -80,7 +80,7 @@ def test_every_file_format_yields_the_same_crimes(
     forms = {
         "semicolons.csv": ("sep=;\r\n" + text(";")).encode(),
         "decimal-commas.csv": text(";").replace("0.", "0,").replace("51.", "51,").encode(),
-        "unicode.tsv": codecs.BOM_UTF16_LE + text("\t").encode("utf-16-le"),
+        "unicode.tsv": codecs.BOM_UTF8 + text("\t").encode(),
         "titled.csv": ("Incidents 2019,,,,\r\n,,,,\r\n" + text()).encode(),
         "trailing.csv": text().replace("\r\n", ",\r\n").encode(),
     }

@@ -199,20 +199,40 @@ def test_text_is_never_silently_garbled(owner, tmp_path):
         tried(owner, file("Włamanie"))
     named = tried(owner, file("Włamanie"), encoding="windows-1250")
     assert named.unknown_categories == {"Włamanie": ROWS}
-    assert (
-        "read as Windows-1252: line 2 has 'Znásilnìní'" in tried(owner, file("Znásilnění")).notes[1]
-    )
+    with pytest.raises(OperatorError, match=r"see line 2.*--encoding"):
+        tried(owner, file("Znásilnění"))
 
 
-def test_a_shapefile_without_an_encoding_gets_a_warning(owner, tmp_path):
+@pytest.mark.parametrize("encoding", ["windows-1250", "utf-16"])
+def test_geojson_in_another_encoding_needs_the_option(owner, tmp_path, encoding):
+    write_layer(path := tmp_path / "a.geojson", 4326)
+    path.write_text(path.read_text().replace("Burglary", "Włamanie"), encoding)
+    with pytest.raises(OperatorError, match=r"see line \d+.*--encoding"):
+        tried(owner, path)
+    assert tried(owner, path, encoding=encoding).unknown_categories == {"Włamanie": 60}
+
+
+def test_a_shapefile_is_utf8_unless_it_or_the_operator_names_an_encoding(owner, tmp_path):
     write_layer(path := tmp_path / "a.shp", 4326)
-    (tmp_path / "a.cpg").unlink()
-    attributes = bytearray((tmp_path / "a.dbf").read_bytes())
-    # Set the code page to 87 (ANSI), which many programs write whatever the real encoding is.
-    attributes[29] = 87
-    (tmp_path / "a.dbf").write_bytes(attributes.replace(b"Burglary", "Włamanie".encode("cp1250")))
-    assert "feature 2 has 'W³amanie'" in tried(owner, path).notes[1]
+    table, names = path.with_suffix(".dbf"), path.with_suffix(".cpg")
+    english = table.read_bytes()
+
+    def save(name, encoding, code_page):
+        translated = english.replace(b"Burglary", name.encode(encoding))
+        table.write_bytes(translated[:29] + bytes([code_page]) + translated[30:])
+
+    save("Włamanie", "cp1250", 0)
+    names.write_text("1250")
+    assert tried(owner, path).unknown_categories == {"Włamanie": 60}
+    names.unlink()
+    save("Włamanie", "cp1250", 200)
+    assert tried(owner, path).unknown_categories == {"Włamanie": 60}
+    save("Włamanie", "cp1250", 87)  # Many programs write 87 (ANSI), whatever the encoding is.
+    with pytest.raises(OperatorError, match=r"see feature 2.*--encoding"):
+        tried(owner, path)
     assert tried(owner, path, encoding="windows-1250").unknown_categories == {"Włamanie": 60}
+    save("Włamani", "utf-8", 87)
+    assert tried(owner, path).unknown_categories == {"Włamani": 60}
 
 
 def test_the_hour_chart_reveals_misread_times():

@@ -77,8 +77,18 @@ def test_a_header_with_a_column_for_each_kind_is_not_taken_for_a_changed_one(bri
 
 def test_an_encoding_is_remembered_for_files_that_are_not_unicode(bring):
     bring(MARCH, encoding="cp1250", **FLAGS)
-    for encoding in ("cp1250", "utf-8"):
-        assert bring(APRIL.replace("Robbery", "Włamanie"), written_in=encoding)[0][2] == "Włamanie"
+    for number, encoding in enumerate(("cp1250", "utf-8", "cp1250"), 3):
+        row = f"{number},0{number}/04/2024 21:10,21.02,52.22,Włamanie"
+        assert bring(row, written_in=encoding)[0] == ("police", f"04-0{number} 21:10", "Włamanie")
+
+
+def test_a_file_in_an_unnamed_encoding_changes_nothing(db, bring):
+    bring(MARCH, encoding="cp1250", **FLAGS)
+    rows = f"{APRIL}\n{APRIL.replace('Robbery', 'Włamanie')}"
+    with pytest.raises(OperatorError, match=r"crimes.csv .* see line 3.*--encoding"):
+        bring(rows, written_in="cp1250", **FLAGS | {"source": "sheriff"})
+    assert db.execute("select source from core.crime_loads").fetchall() == [("police",)]
+    assert db.execute(NEWEST).fetchone() == ("police", "03-25 21:10", "Robbery")
 
 
 def test_ids_and_coordinates_alone_do_not_identify_a_publisher(bring):

@@ -214,7 +214,8 @@ def test_an_invoice_is_reconciled_in_every_file_format(
         book.save(path)
     else:
         saved(rows, path)
-    code, said = operator("reconcile", path, "--json")
+    encoding = ["--encoding", kind] if kind == "utf-16" else []
+    code, said = operator("reconcile", path, "--json", *encoding)
     assert code == 0, said
     assert json.loads(said) == [
         {"model": LITE, "ours": 9, "theirs": 9, "difference": 0, "explained": 0},

@@ -22,11 +22,13 @@ ROWS = [HEADER.split(","), ROBBERY.split(","), [*BURGLARY.split(",")[:4], "Café
 DATA = PLAIN.encode()
 
 
-def read(tmp_path: Path, content: bytes | str) -> list[tuple[int, list[str]]]:
+def read(
+    tmp_path: Path, content: bytes | str, encoding: str | None = None
+) -> list[tuple[int, list[str]]]:
     path = tmp_path / "file.csv"
     path.write_bytes(content if isinstance(content, bytes) else content.encode())
     with path.open("rb") as stream:
-        found = list(rows(path, stream, FORMATS))
+        found = list(rows(path, stream, FORMATS, encoding))
         stream.tell()  # The progress bar needs tell(), so `rows` must leave the file open.
         return found
 
@@ -52,18 +54,12 @@ SAME = {
     "doubled line ends": PLAIN.replace("\n", "\r\r\n"),
     "byte order mark": "\ufeff" + PLAIN,
     "a mark that was encoded twice": "\ufeff".encode().decode("cp1252") + PLAIN,
-    "utf-16": PLAIN.encode("utf-16"),
-    "utf-16, big end first": b"\xfe\xff" + PLAIN.encode("utf-16-be"),
-    "utf-16 without a mark": PLAIN.encode("utf-16-le"),
-    "utf-32": PLAIN.encode("utf-32"),
-    "windows-1252": PLAIN.encode("cp1252"),
     "gzip": gzip.compress(DATA),
     "bzip2": bz2.compress(DATA),
     "xz": lzma.compress(DATA),
     "semicolons": separated_by(";"),
     "tabs": separated_by("\t"),
     "bars": separated_by("|"),
-    "unicode text of Excel": separated_by("\t").encode("utf-16"),
     "a line for Excel": "sep=;\r\n" + separated_by(";"),
     "a line for Excel in quotes": '"sep=;"\n' + separated_by(";"),
     "a separator that only that line tells": "sep=^\n" + separated_by("^"),
@@ -98,6 +94,29 @@ SAME = {
 def test_every_variant_yields_the_same_rows(content: bytes | str, tmp_path: Path) -> None:
     found = [[field.strip() for field in fields] for _, fields in read(tmp_path, content)]
     assert found == ROWS
+
+
+@pytest.mark.parametrize("encoding", ["windows-1252", "utf-16", "utf-16-be", "utf-32", "utf-8"])
+def test_a_named_encoding_yields_the_same_rows(encoding: str, tmp_path: Path) -> None:
+    content = gzip.compress(separated_by("\t").replace("\n", "\r\n").encode(encoding))
+    assert [fields for _, fields in read(tmp_path, content, encoding)] == ROWS
+
+
+@pytest.mark.parametrize(
+    ("content", "encoding", "message"),
+    [
+        (PLAIN.encode("utf-16")[:-1], "utf-16", "encoding utf-16: see line 3"),
+        (PLAIN.encode("utf-16-le"), "utf-16", "--encoding utf-16-le"),
+        (PLAIN.encode("utf-16"), "windows-1252", "--encoding utf-16"),
+        (DATA + b"C3,\x81", "windows-1252", "encoding windows-1252: see line 4"),
+    ],
+    ids=["half a character", "no byte order mark", "wide text", "an unassigned byte"],
+)
+def test_a_file_in_another_than_the_named_encoding_is_refused(
+    content: bytes, encoding: str, message: str, tmp_path: Path
+) -> None:
+    with pytest.raises(OperatorError, match=message):
+        read(tmp_path, content, encoding)
 
 
 @pytest.mark.parametrize(
@@ -166,19 +185,18 @@ REFUSED = {
     "text after quotes": (lines(ROBBERY.replace("Robbery", '"Rob"bery')), "CSV: correct line 3"),
     "half a gzip file": (gzip.compress(DATA * 99)[:-12], "cut off"),
     "a damaged gzip file": (gzip.compress(DATA)[:15] + b"?" * 20, "cut off"),
-    "half a character": (PLAIN.encode("utf-16")[:-1], "cut off"),
     "columns that change": (
         lines(HEADER.replace("Longitude,Latitude", "Latitude,Longitude"), ROBBERY),
         "line 3 is a header with its columns in another order",
     ),
     "bytes": (b"\x00\x01" * 50, "not a text file"),
     "a hole": (DATA + b"\0" * 512 + DATA, "line 4 has NUL bytes"),
-    "cyrillic": (
-        lines(ROBBERY.replace("Robbery", "Разбой")).encode("cp1251"),
-        "Windows-1252: see line 3",
-    ),
+    "Windows-1252": (PLAIN.encode("cp1252"), "UTF-8: see line 3.*--encoding windows-1252"),
+    "one late byte": (lines(*[ROBBERY] * 5000).encode() + b"C3,\xa35", "see line 5003"),
+    "mac line ends": (PLAIN.replace("\n", "\r").encode("mac-roman"), "see line 3"),
+    "UTF-16": (PLAIN.encode("utf-16"), "see line 1.*--encoding utf-16"),
+    "UTF-16 without a mark": (PLAIN.encode("utf-16-le"), "line 1 .*--encoding utf-16"),
     "japanese": (lines(ROBBERY.replace("Robbery", "ひったくり")).encode("cp932"), "see line 3"),
-    "chinese": (lines(ROBBERY.replace("Robbery", "抢劫案件")).encode("gbk"), "see line 3"),
     "JSON": ('[{"Incident": 1}]', "is JSON"),
     "a web page": ("<!DOCTYPE html>\n<html><body>404</body></html>", "is a web page"),
     "XML": ('<?xml version="1.0"?><rows></rows>', "is XML"),

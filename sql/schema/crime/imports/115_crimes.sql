@@ -75,7 +75,7 @@ comment on column core.crime_loads.columns is 'Maps each field that the import n
 comment on column core.crime_loads.srid is 'EPSG code of the file''s coordinates.';
 comment on column core.crime_loads.time_zone is 'The time zone assumed for times in the file that have none.';
 comment on column core.crime_loads.is_day_first is 'Whether the file''s dates put the day first, so that 3/2/2017 is in February; null if the dates do not show the order and the operator did not specify it.';
-comment on column core.crime_loads.options is 'The options that the source''s next file inherits: mapping, is_guessed, time_zone and encoding. It is null for a feed, and for imports by earlier releases.';
+comment on column core.crime_loads.options is 'The options that the source''s next file inherits: mapping, is_guessed, time_zone and encoding. A feed records only its encoding. It is null for imports by earlier releases.';
 create index if not exists crime_loads_source on core.crime_loads (source, city_id);
 
 create table if not exists core.crime_files (
