@@ -44,8 +44,8 @@ ha-up: ## start a highly available cluster on simulated hosts of this machine (r
 	@$(MAKE) -s $(VENV)/.runtime
 	@$(BIN)/saferoute ha up $(if $(INVENTORY),--inventory "$(INVENTORY)")
 
-ha-down: $(VENV)/.runtime ## remove the simulated cluster and its data
-	@$(BIN)/saferoute ha down $(if $(INVENTORY),--inventory "$(INVENTORY)")
+ha-down: $(VENV)/.runtime ## remove the simulated cluster and its data (YES=1 skips the confirmation)
+	@$(BIN)/saferoute ha down $(if $(filter 1,$(YES)),--yes) $(if $(INVENTORY),--inventory "$(INVENTORY)")
 
 chaos: ## break a cluster of simulated hosts in many ways, for half an hour (root; SCENARIO=name)
 	@deploy/local/packages.sh chaos

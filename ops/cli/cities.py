@@ -1,7 +1,6 @@
 """`saferoute cities`: add, list, describe, rename and remove cities and their crime sources."""
 
 import re
-import sys
 from typing import Annotated, Any
 
 import psycopg
@@ -17,14 +16,13 @@ from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.feeds import adding
 from ops.loading.streets.outdated import outdated_maps
 from ops.shared import upkeep
-from ops.shared.console import AsJson, DryRun, show
+from ops.shared.console import AsJson, DryRun, Yes, confirm, show
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
 app = typer.Typer(help="Add, list, rename and remove cities.", no_args_is_help=True)
 
 Name = Annotated[str, Argument(help="The name that the city was imported with.")]
-Yes = Annotated[bool, Option("--yes", help="Do not ask. Only a terminal is ever asked.")]
 
 _LIST = """
 select c.name, f.*, c.time_zone,
@@ -63,7 +61,7 @@ _DRY_RUN = " (dry run: nothing was changed)"
 @app.command()
 def add(
     name: Annotated[str, Argument(help='A city, such as Chicago or "Portland, Oregon".')],
-    yes: Yes = False,
+    yes: Annotated[bool, Option("--yes", help="Do not ask. Only a terminal is asked.")] = False,
 ) -> None:
     """Find a city by its name, and download its map and, if a feed is known, its crimes.
 
@@ -178,6 +176,7 @@ def remove(name: Name, dry_run: DryRun = False, yes: Yes = False) -> None:
     with upkeep.connect() as connection:
         name = stored_name(connection, name)
         if _has_only_regions_left(connection, name):
+            confirm(f"Remove the empty regions of {name}?", yes or dry_run)
             typer.echo(f"{name} was removed before. Only its regions were left.")
         else:
             _remove_city(connection, name, dry_run=dry_run, yes=yes)
@@ -206,7 +205,7 @@ def remove_source(
         if not chosen:
             has = ", ".join(known) or "none"
             raise OperatorError(f"{name} has no source {source!r}; its crime sources are: {has}")
-        _confirm(f"Remove the crimes of {', '.join(chosen)}?", is_needed=not (yes or dry_run))
+        confirm(f"Remove the crimes of {', '.join(chosen)}?", yes or dry_run)
         with connection.transaction(force_rollback=dry_run):
             removed = _remove_crimes(connection, city_id, chosen)
         _report(name, removed, dry_run)
@@ -225,22 +224,27 @@ def remove_areas(
     name: Name,
     layer: Annotated[str, Argument(help="As `import areas` named it.")],
     dry_run: DryRun = False,
+    yes: Yes = False,
 ) -> None:
     """Remove a layer of wards or districts from a city. No crime is removed."""
-    with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
+    with upkeep.connect() as connection:
         city_id = city_id_of(connection, name)
-        delete = "delete from core.areas where city_id = %s and layer = %s"
-        if not (removed := connection.execute(delete, [city_id, layer]).rowcount):
-            listed = "select distinct layer from core.areas where city_id = %s order by 1"
-            has = ", ".join(each for (each,) in connection.execute(listed, [city_id])) or "none"
+        listed = "select distinct layer from core.areas where city_id = %s order by 1"
+        layers = [each for (each,) in connection.execute(listed, [city_id])]
+        if layer not in layers:
+            has = ", ".join(layers) or "none"
             raise OperatorError(f"{name} has no layer {layer!r}; its layers are: {has}")
+        confirm(f"Remove the layer {layer} from {name}?", yes or dry_run)
+        with connection.transaction(force_rollback=dry_run):
+            delete = "delete from core.areas where city_id = %s and layer = %s"
+            removed = connection.execute(delete, [city_id, layer]).rowcount
     typer.echo(f"Removed {removed:,} areas of {layer}{_DRY_RUN if dry_run else ''}.")
 
 
 def _remove_city(connection: psycopg.Connection, name: str, *, dry_run: bool, yes: bool) -> None:
     city_id = city_id_of(connection, name)
     [city] = upkeep.rows(connection, _LIST, {"name": name})
-    _confirm(f"Remove {name} with its map and crimes?", is_needed=not (yes or dry_run))
+    confirm(f"Remove {name} with its map and crimes?", yes or dry_run)
     with connection.transaction(force_rollback=dry_run):
         removed = _remove_crimes(connection, city_id, city["sources"])
         if not dry_run:
@@ -267,11 +271,6 @@ def _report(name: str, removed: list[dict[str, Any]], dry_run: bool) -> None:
     typer.echo(f"Would remove from {name}{_DRY_RUN}:" if dry_run else f"Removed from {name}:")
     for row in removed:
         typer.echo(f"  {row['count']:,} {row['what']}")
-
-
-def _confirm(question: str, *, is_needed: bool) -> None:
-    if is_needed and sys.stdin.isatty() and not typer.confirm(question):
-        raise OperatorError("cancelled; nothing was changed")
 
 
 def _has_only_regions_left(connection: psycopg.Connection, name: str) -> bool:

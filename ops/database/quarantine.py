@@ -208,7 +208,7 @@ def discard(
     reason: Reason = None,
     points: Points = False,
     crimes: Crimes = False,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: console.Yes = False,
     dry_run: console.DryRun = False,
 ) -> None:
     """Discard quarantined rows.
@@ -233,8 +233,7 @@ def discard(
         if not kinds:
             typer.echo("There are none.")
             return
-        if not (yes or dry_run):
-            console.confirm(f"Discard {what}?")
+        console.confirm(f"Discard {what}?", yes or dry_run)
         with connection.transaction(force_rollback=dry_run):
             for kind, numbers in kinds.items():
                 gone = _count(connection, _DISCARD[kind], [numbers])

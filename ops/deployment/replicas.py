@@ -17,7 +17,6 @@ app = typer.Typer(
     "replica, or switch the primary.",
     no_args_is_help=True,
 )
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask.")]
 
 
 @app.command()
@@ -59,7 +58,7 @@ def add(
         int | None,
         typer.Option(help="In the local profile: its port. Default: the next free one."),
     ] = None,
-    yes: Yes = False,
+    yes: console.Yes = False,
 ) -> None:
     """Add a replica, or bring one back.
 
@@ -72,7 +71,7 @@ def add(
     if _is_managed():
         if name is None or port is not None:
             raise OperatorError("In a cluster, name the member to add, and omit --port.")
-        typer.echo(members.add(name, lambda question: _confirm(question, yes)))
+        typer.echo(members.add(name, lambda question: console.confirm(question, yes)))
         return
     if name is not None:
         raise OperatorError("A local installation names its replicas automatically. Omit the name.")
@@ -85,7 +84,7 @@ def add(
 @app.command()
 def remove(
     name: Annotated[str, typer.Argument(help="Its name, as `saferoute replicas status` says.")],
-    yes: Yes = False,
+    yes: console.Yes = False,
 ) -> None:
     """Remove a replica.
 
@@ -97,23 +96,26 @@ def remove(
     """
     if _is_managed():
         members.refuse_to_remove(name)
-        _confirm(f"Take {name} out of the cluster?", yes)
+        console.confirm(f"Take {name} out of the cluster?", yes)
         typer.echo(members.remove(name))
         return
     profile = local_replicas.running()
     if local_replicas.is_leftover(profile, name):
+        console.confirm(f"Delete the remaining files of {name}?", yes)
         with profile.lock():
             local_replicas.finish_removal(profile, name)
         typer.echo(f"{name} was already removed. Its remaining files are now deleted too.")
         return
     if local_replicas.is_orphaned_slot(profile, name):
-        _confirm(f"Drop the slot {name}? A standby that still needs it must be rebuilt.", yes)
+        console.confirm(
+            f"Drop the slot {name}? A standby that still needs it must be rebuilt.", yes
+        )
         local_replicas.drop_slot(profile, name)
         typer.echo(f"Dropped the replication slot {name}.")
         return
     node = local_replicas.find(profile, name)
     local_replicas.refuse_to_remove(profile, node)
-    _confirm(f"Remove {name} and delete {node.server.data}?", yes)
+    console.confirm(f"Remove {name} and delete {node.server.data}?", yes)
     with profile.lock():
         local_replicas.remove(profile, node)
     typer.echo(f"Removed the replica {name}.")
@@ -125,7 +127,7 @@ def switchover(
         str | None,
         typer.Option(help="The next primary; if not given, the replica that is least behind."),
     ] = None,
-    yes: Yes = False,
+    yes: console.Yes = False,
 ) -> None:
     """Make a replica the primary.
 
@@ -134,7 +136,9 @@ def switchover(
     """
     if _is_managed():
         leader, next_one = members.candidate(to)
-        _confirm(f"Make {next_one or 'another member'} the primary instead of {leader}?", yes)
+        console.confirm(
+            f"Make {next_one or 'another member'} the primary instead of {leader}?", yes
+        )
         typer.echo(members.switch_over(leader, next_one))
         return
     profile = local_replicas.running()
@@ -144,7 +148,7 @@ def switchover(
         typer.echo(f"{target.name} is the primary.")
         return
     target = local_replicas.candidate(profile, to)
-    _confirm(f"Make {target.name} the primary instead of {profile.primary.name}?", yes)
+    console.confirm(f"Make {target.name} the primary instead of {profile.primary.name}?", yes)
     with profile.lock():
         seconds = local_replicas.switch_over(profile, target)
     typer.echo(f"{target.name} is the primary. Writes were interrupted for {seconds:.1f} s.")
@@ -158,8 +162,3 @@ def names() -> dict[str, str]:
 def _is_managed() -> bool:
     """Return whether Patroni manages the servers."""
     return settings().patroni_port is not None
-
-
-def _confirm(question: str, yes: bool) -> None:
-    if not yes:
-        console.confirm(question)

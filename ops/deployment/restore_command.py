@@ -42,7 +42,11 @@ def restore(
         typer.Option("--beside", help="Start a read-only copy, while the platform goes on."),
     ] = False,
     yes: Annotated[
-        bool, typer.Option("--yes", help="Restore. Without it, only show the plan.")
+        bool,
+        typer.Option(
+            "--yes",
+            help="Restore, or discard without asking. Without it, --to only shows the plan.",
+        ),
     ] = False,
     without: Annotated[
         list[str] | None,
@@ -88,7 +92,7 @@ def restore(
         if discard_old:
             local_recovery.discard(find_profile(), yes=yes)
         elif discard_copy:
-            _discard_copy()
+            _discard_copy(yes)
         elif apply:
             _apply(apply, parts)
         elif to is None:
@@ -120,8 +124,9 @@ def _start_copy(way: Way) -> None:
     )
 
 
-def _discard_copy() -> None:
+def _discard_copy(yes: bool) -> None:
     if copy := beside.find():
+        console.confirm(f"Delete the copy of {copy.moment}?", yes)
         copy.remove()
     typer.echo(f"Deleted the copy of {copy.moment}." if copy else "There is no copy to delete.")
 

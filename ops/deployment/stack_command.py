@@ -282,9 +282,7 @@ def daily() -> None:
 
 
 @app.command()
-def clean(
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
-) -> None:
+def clean(yes: console.Yes = False) -> None:
     """Stop the installation and delete all its data.
 
     Its logs, passwords and systemd units are deleted too. Backups that are stored outside its
@@ -292,9 +290,8 @@ def clean(
     """
     _select_platform(changes=True)
     profile = find_profile()
-    if not yes:
-        whose = f"the public server {profile.public.url}, " if profile.public else ""
-        console.confirm(f"Delete {whose}{profile.folder} and {profile.servers}?")
+    whose = f"the public server {profile.public.url}, " if profile.public else ""
+    console.confirm(f"Delete {whose}{profile.folder} and {profile.servers}?", yes)
     with profile.lock():
         if profile.supervisor.runs:
             _stop(profile)

@@ -97,7 +97,7 @@ def sign_out(user: User) -> None:
 @app.command()
 def erase(
     user: User,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: console.Yes = False,
     dry_run: console.DryRun = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print the receipt as JSON.")] = False,
     save: Annotated[Path | None, typer.Option(help="Write the receipt to this new file.")] = None,
@@ -132,8 +132,7 @@ def erase(
         return
     if save is not None:
         _refuse_existing(save)
-    if not yes:
-        console.confirm("Erase this person? It cannot be undone.")
+    console.confirm("Erase this person? It cannot be undone.", yes)
     with upkeep.exclusive() as connection:
         # A day that pg_partman has just made for another role could not be searched.
         adoption.adopt(connection, upkeep.find_set(connection, "journey_points"))

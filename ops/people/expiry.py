@@ -91,7 +91,7 @@ def choose(
             help="Days for which positions stay in archives after their retention; 0 for none.",
         ),
     ],
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: console.Yes = False,
     dry_run: console.DryRun = False,
 ) -> None:
     """Choose whether positions are archived, and for how long.
@@ -109,8 +109,8 @@ def choose(
     if dry_run:
         typer.echo(f"Positions would be kept {kept}. Nothing was changed.")
         return
-    if any(due.values()) and not yes:
-        console.confirm("Delete these data? It cannot be undone.")
+    if any(due.values()):
+        console.confirm("Delete these data? It cannot be undone.", yes)
     with upkeep.exclusive() as connection:
         connection.execute(statement, [archive_days])
     typer.echo(f"Positions are kept {kept}. The next `partitions maintain` deletes what is older.")

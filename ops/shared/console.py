@@ -1,4 +1,4 @@
-"""Table and JSON output for commands, and the shared options --json and --dry-run."""
+"""Table and JSON output for commands, and the shared options --json, --dry-run and --yes."""
 
 import json
 import re
@@ -14,12 +14,15 @@ from rich.cells import cell_len
 from rich.console import Console
 from rich.table import Table
 
+from ops.shared.errors import OperatorError
+
 PIPE_WIDTH = 120
 """The width in characters that output aims for in a pipe or a file."""
 _UNLIMITED = 100_000
 _CONTROLS = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 DryRun = Annotated[bool, typer.Option("--dry-run", help="Say what would be done; change nothing.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask. Needed if there is no terminal.")]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of a table.")]
 
 
@@ -42,15 +45,20 @@ def show(rows: Sequence[Mapping[str, Any]], as_json: bool, title: str | None = N
     print_table(table)
 
 
-def confirm(question: str) -> None:
-    """Ask a question, and abort the command unless the answer is yes."""
-    try:
-        is_agreed = typer.confirm(question, err=True)
-    except typer.Abort:
-        typer.echo("\nThe question got no answer. In a script, add --yes.", err=True)
-        raise
-    if not is_agreed:
-        raise typer.Abort
+def confirm(question: str, yes: bool) -> None:
+    """Return if the operator agrees, by `--yes` or at a terminal. Raises OperatorError otherwise.
+
+    Piped input is no answer, because it may be meant for another command of the same script.
+    """
+    if yes:
+        return
+    question = printable(question)
+    if sys.stdin is None or not sys.stdin.isatty():
+        raise OperatorError(
+            f"{question} There is no terminal to ask, so nothing was changed. To agree, add --yes."
+        )
+    if not typer.confirm(question, err=True):
+        raise OperatorError("cancelled; nothing was changed")
 
 
 def print_summary(

@@ -214,7 +214,7 @@ def test_a_restore_to_after_the_mistake_is_undone_and_later_writes_can_be_restor
     assert run("restore", "--to", "latest", "--beside").returncode == 0
     assert run("psql", "copy", "-c", "table core.contacts").returncode == 0
     assert "--discard-copy" in run("check").stdout
-    assert run("restore", "--discard-copy").returncode == 0
+    assert run("restore", "--discard-copy", "--yes").returncode == 0
 
 
 def test_a_limit_that_is_lowered_while_all_is_down_stops_no_standby_and_no_restore(stack):

@@ -148,7 +148,7 @@ def test_a_copy_of_a_moment_before_takes_the_new_passwords(site: Site) -> None:
     for role in ("postgres", "saferoute_owner"):
         assert site.run("psql", "copy", "-U", role, "-Atc", OPEN_ALERTS) == ""
     site.run("repair", "contacts")
-    site.run("restore", "--discard-copy")
+    site.run("restore", "--discard-copy", "--yes")
 
 
 def test_a_restore_to_a_moment_before_keeps_the_new_passwords_and_the_alert(site: Site) -> None:

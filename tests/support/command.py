@@ -55,8 +55,15 @@ def owners_environment(db: psycopg.Connection) -> dict[str, str]:
     }
 
 
+class _Terminal(io.StringIO):
+    """What an operator types."""
+
+    def isatty(self) -> bool:
+        return True
+
+
 def saferoute_here(
-    *arguments: object, stdin: str = "", **environment: str | None
+    *arguments: object, stdin: str = "", is_terminal: bool = False, **environment: str | None
 ) -> subprocess.CompletedProcess[str]:
     """Run `saferoute` in the test's own process, which saves a second of imports.
 
@@ -73,7 +80,7 @@ def saferoute_here(
         contextlib.redirect_stderr(err),
     ):
         patch.setattr(sys, "argv", words)
-        patch.setattr(sys, "stdin", io.StringIO(stdin))
+        patch.setattr(sys, "stdin", _Terminal(stdin) if is_terminal else io.StringIO(stdin))
         for key, value in {"SAFEROUTE_ENV_FILE": os.devnull, **environment}.items():
             if value is None:
                 patch.delenv(key, raising=False)

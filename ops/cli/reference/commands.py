@@ -21,6 +21,10 @@ directly after `saferoute`.
 For that, `saferoute` must be on your `PATH`.
 
 The exit code is 0 on success, 1 if a check found a problem, and 2 on an error.
+
+A command that deletes something asks first. Without a terminal, as in a script or through
+`ssh host saferoute ...`, it changes nothing and exits with 2, unless you add `--yes`. Nobody is
+asked about data whose retention has passed, or that an import replaces.
 """
 
 

@@ -70,6 +70,7 @@ def retire(
             "--early", help="Retire it before its retention ends. The period itself must be over."
         ),
     ] = False,
+    yes: console.Yes = False,
     dry_run: console.DryRun = False,
     as_json: console.AsJson = False,
     patience: Patience = detaching.PATIENCE,
@@ -79,7 +80,10 @@ def retire(
     Crimes are archived first. Positions are deleted for good, unless you keep archives of them (see
     `saferoute retention`). If you name a period, only that period is retired. A period that was
     restored with --beside is dropped without being archived again, and its existing archive stays.
+    Only a period that is not due yet needs your confirmation.
     """
+    if period and not dry_run:
+        _confirm_if_early(name, period, early, yes)
     with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
         entries = [upkeep.find_set(connection, name)] if name else None
         entries = entries or upkeep.partition_sets(connection)
@@ -104,6 +108,16 @@ def retire(
         console.show([asdict(each) for each in done], as_json)
     if problems:
         raise OperatorError("; ".join(problems))
+
+
+def _confirm_if_early(name: str | None, text: str, early: bool, yes: bool) -> None:
+    """Ask before the maintenance lock is taken, so that no other command waits for the answer."""
+    with upkeep.connect() as connection:
+        entry = upkeep.find_set(connection, str(name))
+        period = named(connection, entry, text, early=early)
+        if period.state != "archived" and period not in due_periods(connection, entry):
+            label = upkeep.label(entry, period.lower_bound)
+            console.confirm(f"Drop {entry.name} {label} before its retention has passed?", yes)
 
 
 def retire_periods(

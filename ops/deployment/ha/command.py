@@ -12,7 +12,7 @@ from common.system import edited_files
 from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, startup, units
 from ops.deployment.ha.cluster import Cluster
 from ops.shared import public_address
-from ops.shared.console import print_table
+from ops.shared.console import Yes, confirm, print_table
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(
@@ -58,8 +58,9 @@ def up(
 
 
 @app.command()
-def down(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
+def down(inventory_file: InventoryOfClone = inventory.DEFAULT, yes: Yes = False) -> None:
     """Remove the simulated cluster with its data."""
+    confirm("Remove the simulated cluster and delete its data?", yes)
     startup.down(cluster.of(inventory_file))
 
 

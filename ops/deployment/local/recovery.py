@@ -90,8 +90,7 @@ def discard(profile: Profile, *, yes: bool) -> None:
         typer.echo("No data from earlier restores are kept, so there is nothing to delete.")
         return
     names = ", ".join(str(path) for path in kept)
-    if not yes:
-        console.confirm(f"Delete {names}?")
+    console.confirm(f"Delete {names}?", yes)
     with profile.lock():
         for path in kept:
             shutil.rmtree(path)

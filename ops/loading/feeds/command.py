@@ -10,13 +10,14 @@ from typer import Argument, Option
 
 from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.crimes import formats, readings
+from ops.loading.crimes.decoding import Encoding
 from ops.loading.crimes.formats import FormatName
 from ops.loading.crimes.headings import words
 from ops.loading.feeds import catalogue, sources, web
 from ops.loading.feeds import refresh as feeds
 from ops.loading.feeds.refresh import Feed
 from ops.shared import upkeep
-from ops.shared.console import AsJson, printable, show
+from ops.shared.console import AsJson, Yes, confirm, printable, show
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="Download crimes and maps, and keep them fresh.", no_args_is_help=True)
@@ -43,6 +44,7 @@ def add(
         str | None, Option(help="A condition on the rows, in the portal's query language.")
     ] = None,
     time_zone: Annotated[str | None, Option(help="As for `import crime`.")] = None,
+    encoding: Encoding = None,
     credit: Annotated[str | None, Option(help="The credit that the publisher asks for.")] = None,
 ) -> None:
     """Import a city's crimes from a portal or a web address, and refresh them every night.
@@ -79,7 +81,7 @@ def add(
             )
         formats.wanted(FormatName.AUTO, feed.mapping, feed.source)  # Fail before the download.
         _point_out_zone(connection, city_id, feed)
-        feeds.refresh(connection, client, feed)
+        feeds.refresh(connection, client, feed, encoding)
         listed = "select core.crime_sources(%s)"
         names = [name for (name,) in connection.execute(listed, [city_id])]
     for other in others.values():
@@ -139,12 +141,16 @@ def refresh(
 def remove(
     city: City,
     url: Annotated[str, Argument(help="The address, as `saferoute feeds list` shows it.")],
+    yes: Yes = False,
 ) -> None:
     """Stop refreshing a feed. The crimes or the map that it has delivered stay."""
-    with feeds.exclusive() as connection:
-        delete = "delete from core.feeds where city_id = %s and url = %s"
-        if not connection.execute(delete, [city_id_of(connection, city), url]).rowcount:
+    with upkeep.connect() as connection:
+        city_id = city_id_of(connection, city)
+        if all(feed.url != url for feed in feeds.stored(connection, city)):
             raise OperatorError(f"{city} has no feed {url}: see `saferoute feeds list`")
+    confirm(f"Remove the feed {url} with its options and its credit?", yes)
+    with feeds.exclusive() as connection:
+        connection.execute("delete from core.feeds where city_id = %s and url = %s", [city_id, url])
     typer.echo(f"{url} is no longer refreshed. Its data stay.")
 
 

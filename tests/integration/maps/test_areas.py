@@ -93,7 +93,7 @@ def test_wards_load_from_each_kind_of_file(run, shared_db, tmp_path, name):
     assert found.keys() == WARDS.keys()
     assert all(found[name].hausdorff_distance(shape) < 1e-6 for name, shape in WARDS.items())
     assert "its layers are: wards" in run("cities", "remove-areas", "town", "ward", code=2)
-    run("cities", "remove-areas", "town", "wards")
+    run("cities", "remove-areas", "town", "wards", "--yes")
     assert not shared_db.execute(AREAS).rowcount
 
 
@@ -219,10 +219,9 @@ PUBLISHED = {
     "named.kml": kml("<name>Süd</name>", "iso-8859-2"),
     "zipped.kmz": kml('<ExtendedData><Data name="ward"><value>Süd</value></Data></ExtendedData>'),
     "table.kml": kml("<description><![CDATA[<td>Ward</td> <td>S&uuml;d</td>]]></description>"),
-    "western.geojson": SOUTH.encode("cp1252"),
-    "mixed.geojson": SOUTH.encode().replace(b'"name"', b'"note": "\xe9", "name"'),
+    "wide.kml": kml("<name>Süd</name>", "utf-16"),
+    "marked.geojson": SOUTH.encode("utf-8-sig"),
     "untyped.geojson": SOUTH.replace('"type": "Feature",', "").encode(),
-    "wide.geojson": SOUTH.encode("utf-16"),
     "web.geojson": geojson({"Süd": polygon(list(MERCATOR.itransform(square())))}).encode(),
     "feature.json": json.loads(SOUTH)["features"][0],
     "arcgis.json": {
@@ -309,7 +308,7 @@ def test_arcs_become_lines(run, shared_db, tmp_path):
     ("name", "encoding", "must_ask"),
     [
         ("Арбат", "utf-8", False),
-        ("Cœur", "cp1252", False),
+        ("Cœur", "cp1252", True),
         ("Арбат", "cp1251", True),
         ("新宿区", "shift-jis", True),
         ("Białołęka", "cp1250", True),
@@ -320,10 +319,28 @@ def test_a_shapefile_without_its_encoding(run, shared_db, tmp_path, name, encodi
     path.with_suffix(".cpg").unlink()
     table = path.with_suffix(".dbf")
     table.write_bytes(table.read_bytes().replace(b"x" * 20, name.encode(encoding).ljust(20)))
-    assert "--encoding" in run("import", "areas", path, code=2 if must_ask else 0)
     if must_ask:
-        run("import", "areas", path, "--encoding", encoding)
+        assert "see feature 1. " in run("import", "areas", path, code=2)
+    run("import", "areas", path, *(["--encoding", encoding] if must_ask else []))
     assert sizes(shared_db).keys() == {name, "Dock"}
+
+
+@pytest.mark.parametrize(
+    ("name", "data", "encoding"),
+    [
+        ("w.geojson", SOUTH.encode("cp1252"), "windows-1252"),
+        ("w.geojson", SOUTH.encode("utf-16"), "utf-16"),
+        ("w.kml", kml("<name>Süd</name>").decode().encode("cp1252"), "windows-1252"),
+        ("w.kml", kml("<name>Süd</name>", "gbk"), "gbk"),
+    ],
+    ids=["western", "wide", "wrongly declared", "unknown to the parser"],
+)
+def test_text_in_another_encoding_needs_the_option(run, shared_db, tmp_path, name, data, encoding):
+    (path := tmp_path / name).write_bytes(data)
+    assert re.search(r"line \d.*--encoding", run("import", "areas", path, code=2))
+    assert not sizes(shared_db)
+    run("import", "areas", path, "--encoding", encoding)
+    assert sizes(shared_db) == {"Süd": 1}
 
 
 def test_an_absurd_file_is_refused_in_one_line(run, shared_db, tmp_path):

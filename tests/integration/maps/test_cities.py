@@ -147,7 +147,7 @@ def test_a_city_is_removed_with_nothing_left_behind(run, own_db):
     assert "1,140 crimes of town" in run("cities", "remove", "Here", "--dry-run")
     assert (rows_by_table(own_db, here), crimes_by_source(own_db)) == (before[0], before[2])
 
-    assert "30 crimes of county" in run("cities", "remove", "Here")
+    assert "30 crimes of county" in run("cities", "remove", "Here", "--yes")
     assert (rows_by_table(own_db, here), rows_by_table(own_db, there)) == ({}, before[1])
     assert crimes_by_source(own_db) == {"county": 20}
     assert column(own_db, "select distinct label from core.regions") == ["There"]
@@ -160,10 +160,10 @@ def test_removing_a_city_keeps_a_region_that_still_has_rows_of_another_source(ru
         "update core.crime_data set source = 'other' where source_id like 'here-7.4-1@%'"
     )
     own_db.commit()
-    assert "stay, because they hold" in run("cities", "remove", "Here")
+    assert "stay, because they hold" in run("cities", "remove", "Here", "--yes")
     assert own_db.execute("delete from core.crime_data where source = 'other'").rowcount == 1
     own_db.commit()
-    run("cities", "remove", "Here")
+    run("cities", "remove", "Here", "--yes")
     assert column(own_db, "select distinct label from core.regions") == ["There"]
 
 
@@ -174,7 +174,7 @@ def test_a_source_is_removed_and_can_be_imported_again(run, own_db, folder):
     run("cities", "remove-source", "Here", "town", "--dry-run")
     assert crimes_by_source(own_db) == {"county": 50, "town": 1140}
 
-    run("cities", "remove-source", "Here", "town")
+    run("cities", "remove-source", "Here", "town", "--yes")
     assert crimes_by_source(own_db) == {"county": 50}
     assert column(own_db, "select count(*) from core.crime_rejects") == [2]
     assert column(own_db, risk)[0] < 0.8 * before

@@ -145,7 +145,7 @@ def test_a_copy_beside_is_read_only_and_leaves_the_backups_alone(archived, monke
                 copy.execute("delete from core.lost")
         assert repository.histories() == timelines
     finally:
-        run("--discard-copy")
+        run("--discard-copy", "--yes")
     assert not list(folder.glob("copy*"))
 
 

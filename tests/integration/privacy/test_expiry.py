@@ -168,7 +168,7 @@ def test_a_new_installation_deletes_positions_without_an_archive_and_archives_cr
         "insert into core.alerts (alert_id, user_id, journey_id, cause)"
         " select journey_id, user_id, journey_id, 'sos' from core.journeys"
     )
-    run("partitions", "retire", "journey_points", f"{day(3):%F}", "--early", **environment)
+    run("partitions", "retire", "journey_points", f"{day(3):%F}", "--early", "--yes", **environment)
     counts = "select (select count(*) from core.journey_points), count(*) from core.alert_positions"
     assert db.execute(counts).fetchone() == (3, POINTS_A_DAY)
     assert state(db, day(3)) == "attached"

@@ -54,9 +54,9 @@ def test_a_city_is_added_by_name_and_kept_fresh(db, portal, run):
     assert db.execute(loads).fetchall() == [(1, 1)]
     assert "failed" not in run("feeds", "list")
 
-    run("cities", "remove-source", "Town", "town.example")
+    run("cities", "remove-source", "Town", "town.example", "--yes")
     assert db.execute("select content from core.feeds").fetchall() == [("map",)]
-    run("feeds", "remove", "Town", f"{portal.url}/region-latest.osm.pbf")
+    run("feeds", "remove", "Town", f"{portal.url}/region-latest.osm.pbf", "--yes")
     assert "no feeds" in run("feeds", "refresh")
 
 
@@ -89,7 +89,7 @@ def test_a_renamed_city_can_be_added_again(db, portal, run):
     assert "already here as Home" in run("cities", "add", "Twin, East")
     assert db.execute("select city, problem from ops.feeds").fetchall() == [("Home", None)]
 
-    run("feeds", "remove", "Home", f"{portal.url}/region-latest.osm.pbf")
+    run("feeds", "remove", "Home", f"{portal.url}/region-latest.osm.pbf", "--yes")
     assert "saferoute cities rename Home Twin" in run("cities", "add", "Twin, East")
 
 
@@ -192,3 +192,32 @@ def test_crimes_that_do_not_fit_are_refused(db, portal, run, tmp_path, monkeypat
     (file := tmp_path / "crimes.csv").write_bytes(as_csv(portal.columns, portal.rows))
     assert "on the disk of" in run("import", "crime", file, "--city", "Twin", code=2)
     assert not db.execute(CRIMES).rowcount
+
+
+@pytest.mark.parametrize("named_by", ["feeds add", "import crime"])
+def test_a_feed_keeps_the_encoding_of_its_source(db, portal, run, tmp_path, named_by):
+    def publish(name, encoding):
+        portal.rows = [*portal.rows, {**ROWS[0], "case_number": name, "offence": name}]
+        portal.files["/crimes.csv"] = as_csv(list(ROWS[0]), portal.rows).decode().encode(encoding)
+
+    run("import", "osm", write_map(tmp_path / "town.osm.pbf", GRID), "--city", "Town")
+    add = ("feeds", "add", "Town", f"{portal.url}/crimes.csv", "--source", "police")
+    publish("Włamanie", "cp1250")
+    assert "crimes.csv is not in the encoding UTF-8: see line 122" in run(*add, code=2)
+    if named_by == "feeds add":
+        run(*add, "--encoding", "windows-1250")
+    else:
+        (file := tmp_path / "crimes.csv").write_bytes(portal.files["/crimes.csv"])
+        run("import", "crime", file, "--city", "Town", "--source", "police", "--encoding", "cp1250")
+        run(*add)
+
+    for name, encoding in (("Kradzież", "cp1250"), ("Rozbój", "utf-8"), ("Bójka", "cp1250")):
+        publish(name, encoding)
+        run("feeds", "refresh")
+    names = "select published_category from core.crime_data where published_category ~ '[łżó]'"
+    assert {n for (n,) in db.execute(names)} == {"Włamanie", "Kradzież", "Rozbój", "Bójka"}
+
+    publish("Napaść", "utf-16")
+    assert "Give that option to `saferoute feeds add Town" in run("feeds", "refresh", code=2)
+    socrata = ("feeds", "add", "Town", portal.url + ADDRESSES["socrata"], "--source", "portal")
+    assert "leave out --encoding" in run(*socrata, "--encoding", "utf-16", code=2)

@@ -36,7 +36,7 @@ def same_as_the_file(db, portal, run, tmp_path, kinds):
         next(turns) % 3
     ]
     for kind in kinds:
-        run("cities", "remove-source", "Town", "police")
+        run("cities", "remove-source", "Town", "police", "--yes")
         run("feeds", "add", "Town", portal.url + ADDRESSES[kind], "--source", "police")
         for found, right in zip(stored(db), due, strict=True):
             assert not [pair for pair in zip(found, right, strict=True) if pair[0] != pair[1]], kind
@@ -277,7 +277,7 @@ def test_a_refresh_of_washington_equals_a_whole_import(db, portal, run, tmp_path
     assert portal.sent < len(rows) / 6
     risks = "select array_agg(risk_by_day order by id) from analytics.risk_by_street"
     crimes, [(found,)] = db.execute(CRIMES).fetchall(), db.execute(risks)
-    run("cities", "remove-source", "Town", "police")
+    run("cities", "remove-source", "Town", "police", "--yes")
     assert crimes == from_the_file(db, portal, run, tmp_path)[0]
     assert found == pytest.approx(db.execute(risks).fetchone()[0], abs=0.02)
 
@@ -312,7 +312,7 @@ def test_police_uk_equals_its_file_month_after_month(db, portal, run, tmp_path, 
     run("feeds", "refresh")
     assert portal.sent < len(year) / 5
     found = stored(db)
-    run("cities", "remove-source", "Town", "police")
+    run("cities", "remove-source", "Town", "police", "--yes")
     due = from_the_file(db, portal, run, tmp_path)
     assert any(density for _, density in due[1])
     # Leave out the ids. For a row without one, it is a digest of the row, and the API has fewer
