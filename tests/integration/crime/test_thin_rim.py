@@ -5,6 +5,7 @@ import random
 import pytest
 import shapely
 
+from common.system.paths import REPOSITORY
 from ops.loading.crimes.loading import Request, load
 from tests.support.postgres import owners_conninfo
 
@@ -140,4 +141,14 @@ def test_the_border_of_a_county_does_not_make_its_other_towns_known(town):
     town.build(BOTH)
     town.add_border(BOTH.buffer(2000))
     town.report({FORCE: 1500, NEIGHBOUR: 150})
+    assert town.covered_share(shapely.box(1850, 0, 3000, 1500)) == 0
+
+
+def test_an_upgrade_takes_the_rim_off_a_stored_area(town):
+    town.build(BOTH)
+    town.report({FORCE: 1500, NEIGHBOUR: 60})
+    town.db.execute(f"update core.crime_coverage set area = st_multi({IN_DEGREES})", [ewkt(BOTH)])
+    [migration] = (REPOSITORY / "migrations").glob("*_thin_rims.sql")
+    town.db.execute(migration.read_text())
+    assert town.covered_share(FORCE.buffer(-150)) == 1
     assert town.covered_share(shapely.box(1850, 0, 3000, 1500)) == 0
