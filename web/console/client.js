@@ -1795,7 +1795,7 @@ var Walk = class extends Tracked {
       await this.enqueue("watch_journey", { ...checks, journey_id });
     });
   }
-  /** Change the checks that are named. */
+  /** Change the checks that are named, and keep the others. Null turns a check off. */
   watch(checks) {
     return this.queue("watch_journey", () => ({ ...checks, journey_id: this.id }));
   }
