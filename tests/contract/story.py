@@ -292,6 +292,7 @@ class Story:
         self.database.execute("select core.escalate(100)")
         robin.call("alert_status", **first)
         robin.call("raise_sos", **second, lon=LON, lat=LAT)
+        robin.call("end_all_alerts")  # This repeat leaves the newer alert open.
         robin.call("cancel_sos", **second)
         robin.call("raise_drill", **drill)
         robin.call("resolve_alert", **drill)

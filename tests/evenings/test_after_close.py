@@ -58,16 +58,21 @@ def test_her_silence_lasts_and_her_next_alarm_is_silent_too(family):
     assert "Do NOT call Ana" in alarm
 
 
-@pytest.mark.parametrize("end", ["an hour", "her all-clear", "a loud SOS"])
+@pytest.mark.parametrize("end", ["an hour", "her all-clear"])
 def test_her_silence_ends(family, end):
     family.sos(silent=True)
     alert = close(family)["alert_id"]
     if end == "her all-clear":
         family.ana.rpc("resolve_alert", alert_id=alert)
-    elif end == "a loud SOS":
-        family.sos()
     family.wait(60 if end == "an hour" else 1)
     assert family.text(family.ana, "hello")
+
+
+def test_a_loud_press_after_the_close_keeps_her_silence(family):
+    family.sos(silent=True)
+    close(family)
+    assert "Do NOT call Ana" in read_by("Bea", family.sos())
+    assert family.text(family.ana, "hello") == ""
 
 
 @pytest.mark.parametrize("is_silent", [False, True])

@@ -50,6 +50,7 @@ _REASONS = {
     "It repeats a tracker's own key and address.": """
         GET /track/gpslogger.properties, POST /track/gpslogger.properties
     """,
+    "It only redirects a link whose # has been encoded.": "GET /{page}%23",
     "It creates another account, which has no access to the walker's.": "POST /auth/sign-up",
     "It is a file or page that is the same for every walker.": """
         GET /, GET /.well-known/jwks.json, GET /manual/{name:path}, GET /service-worker.js,

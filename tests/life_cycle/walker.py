@@ -155,6 +155,10 @@ class Walker:
     def watch(self, **settings: Any) -> None:
         self.call("watch_journey", journey_id=self.walk, route=ROUTE, tell_arrival=True, **settings)
 
+    def watch_without_concern(self) -> None:
+        due = (self.town.began + timedelta(hours=12)).isoformat()
+        self.watch(expected_at=due, silence_after="12 hours", still_after=None)
+
     def miss_check_in(self, grace_s: int) -> None:
         self.watch(check_in_every="10 seconds", grace=f"{grace_s} seconds")
 
@@ -237,13 +241,13 @@ def alarm_closed_by_a_contact(walker: Walker) -> Iterator[None]:
 
 
 def countdown(walker: Walker) -> Iterator[None]:
-    walker.watch(silence_after="12 hours")
+    walker.watch_without_concern()
     yield
     walker.sos(countdown_s=60)
 
 
 def sos(walker: Walker) -> Iterator[None]:
-    walker.watch(silence_after="12 hours")
+    walker.watch_without_concern()
     walker.sos()
     yield
 

@@ -58,7 +58,7 @@ _OVERLAND_SETTINGS = orjson.dumps(
     }
 )
 # GPSLogger drops a fix that is worse than accuracy_before_logging. With 0 it sends its first fix,
-# which is often the network's. With any other limit, it can send the best fix of retry_time seconds.
+# often the network's. With any other limit, it can send the best fix of retry_time seconds.
 _GPSLOGGER_PROFILE = """\
 log_customurl_enabled=true
 log_customurl_method=POST

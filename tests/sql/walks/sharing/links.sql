@@ -49,7 +49,7 @@ select api.raise_sos(pg_temp.alert(2), journey_id => tests.walk_id(1), silent =>
 reset role;
 select ok(pg_temp.alerted() is null, 'the link does not show a silent SOS');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.end_all_alerts();
+select api.end_all_alerts('2580');
 select api.raise_sos(pg_temp.alert(3), journey_id => tests.walk_id(1));
 reset role;
 select is(pg_temp.alerted(), 'sos', 'an ordinary SOS is shown');
