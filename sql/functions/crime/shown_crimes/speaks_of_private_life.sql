@@ -15,17 +15,21 @@ select core.plain_crime_name(p_name) ~ any(array[
     -- A partner or a relative
     '(?x) \m( partner | spous | wife | husband | (boy|girl)friend | dating | intimate | marital | ex\M | famil
         | relative | parent | elder | caregiver | dowry | hono(u)?r | d\W?v\M | f\W?v\M | ipv\M
+        | (grand|step)?(mother|father|daughter|sons?\M) | brother | sister | sibling | carer | roommate
         | pareja | conyug | espos[ao] | marido | novi[ao] | genero | machis | intrafamil | vif\M | fem(in)?icid
         | parricid | companheir | parceir | namorad | conjug | penha | idos[ao] | ancian
-        | conjoint | epou[sx] | compagn | concubin
-        | ehe | [a-z]+(partner|familie) | beziehung | angehoe?rig )
-    | पति | पत्नी | साथी | दहेज | परिवार | पारिवारिक | ससुराल',
+        | [mp]adres?\M | hij[oa] | herman[oa] | abuel | maes?\M | pai\M | filh[oa] | irmao?s?\M
+        | conjoint | epou[sx] | compagn | concubin | (a|de)scendant | ([mp]ere|frere|soeur)s?\M | fils\M
+        | ehe | [a-z]+(partner|familie) | beziehung | angehoe?rig
+        | (gross|stief)?(mutter|vater|eltern|sohn|tochter) | bruder | schwester )
+    | पति | पत्नी | साथी | दहेज | परिवार | पारिवारिक | ससुराल | माता | पिता | भाई | बहन | बेट[ाीे]',
     -- A child
-    '(?x) \m( child | chld | kids?\M | minors?\M | juv | infan | baby | youth | underage
-        | menor | nin[oa]s?\M | crianca | adolesc | vulnera
-        | enfan | mineur
-        | kind(er|es|s|\M) | minderjae?hrig | jugend | schutzbefohl )
-    | बच्च | बाल | शिशु | किशोर',
+    '(?x) \m( child | chld | kids?\M | minors?\M | juv | infan | baby | youth | underage | teen
+        | (school)?(boy|girl)s?\M
+        | menor | nin[oa]s?\M | crianca | adolesc | vulnera | menin[oa]
+        | enfan | mineur | fille | garcon
+        | kind(er|es|s|\M) | minderjae?hrig | jugend | schutzbefohl | mae?dchen )
+    | बच्च | बाल | शिशु | किशोर | लडक',
     -- Stalking, abuse, and the orders that protect a victim
     '(?x) stalk | \m( harr?ass | abus[eo] | cruel | neglect | protecti | restraining | sex | voyeur
         | acos[oa] | acech | hostig | maltrat | persegui | assedio | maus\W+tratos | protetiva | proteccion

@@ -1,5 +1,5 @@
 -- Only a name whose place is no secret is shown exactly. The examples are model-labelled.
-select plan(9);
+select plan(10);
 
 create function pg_temp.public_among(p_names text[]) returns setof text language sql as $$
 select n.published_category from core.crime_categories_of(p_names) as n
@@ -19,6 +19,12 @@ select is_empty(
         Raubüberfälle in Wohnungen, Körperverletzung durch Ehepartner, Hausfriedensbruch,
         घरेलू हिंसा, दहेज हत्या, पति द्वारा मारपीट, बाल शोषण, पीछा करना, घर में चोरी, गृहभेदन}')$$,
     'a name that speaks of a home, a partner, a child or stalking is private'
+);
+select is_empty(
+    $$select pg_temp.public_among('{Theft from mother, Theft by stepson, Theft by carer, Robbery of a schoolgirl,
+        Hurto a su madre, Furto contra o pai, Roubo a menina, Vol par ascendant, Vol au préjudice du père,
+        Diebstahl zum Nachteil der Mutter, Raub an Mädchen, भाई द्वारा चोरी, लड़की से लूट}')$$,
+    'a theft or a robbery is private too if its name has a relative or a child as the victim or the offender'
 );
 select is_empty(
     $$select pg_temp.public_among('{"", Other crime, Incident, Person, IPC 498A, Mishandeling, VIF, Assault FMV,
