@@ -2,8 +2,6 @@
 -- Crimes in homes, and those with unknown names, were shown with their exact place and time.
 select core.rejudge_crime_names();
 
-select core.refresh_risk();
-
--- The next refresh imports all rows again, which removes unfounded reports and other events that are no crimes.
+-- A feed's next refresh imports all rows again, which removes unfounded reports and events that are no crimes.
 update core.feeds set version = null, digest = null
 where content = 'crimes';

@@ -40,6 +40,7 @@ def test_stored_private_crimes_are_coarsened(cluster_directory: Path) -> None:
         psycopg.connect(primary.conninfo(DATABASE), autocommit=True) as db,
     ):
         db.execute(STORED)
+        db.execute("select core.refresh_risk()")
         assert db.execute(SHOWN).fetchall().count(("exact", True)) == 3
         list(bring_up_to_date(primary.conninfo(DATABASE), known()))
         assert db.execute(SHOWN).fetchall() == [

@@ -16,6 +16,8 @@ CHANGED = {
     # values.
     "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
     "core.edge_risk": {"is_covered"},
+    # More crimes are coarsened, so the next refresh must rebuild the sums of a narrow kernel.
+    "core.risk_tests": {"street_weight"},
     # These sums are calculated again, from that risk and in another order.
     "core.city_cells": {"streets_m", "known_share", "risks", "as_of"},
     "partman.part_config": {"automatic_maintenance"},

@@ -17,4 +17,4 @@ $$;
 
 comment on function core.rejudge_crime_names() is
 'Applies core.is_public_crime to all stored crimes, and rebuilds what is shown of them. Imports and analysts wait '
-'meanwhile. The caller must refresh the risk afterwards.';
+'meanwhile. The risk follows at the next core.refresh_risk, as it does after a change of core.crime_precision.';
