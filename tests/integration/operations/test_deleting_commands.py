@@ -14,6 +14,7 @@ from ops.deployment.ha import cluster as clusters
 from ops.servers.supervision import Supervisor
 from tests.support.command import saferoute_here
 from tests.support.people import ANNA, Town
+from tests.support.ports import free_port
 from tests.support.small_map import GRID, write_map
 from tests.support.upkeep import day
 
@@ -25,13 +26,13 @@ IN_THE_DATABASE = {
     "cities remove-source": ["Town", "police"],
     "cities remove": ["Town"],
     "retention set": ["--archive-days", "0"],
-    "partitions retire": ["journey_points", f"{day(3):%F}", "--early"],
+    "partitions retire": ["journey_points", f"{day(2):%F}", "--early"],
     "users erase": [ANNA],
 }
 ON_DISK = {
     "restore --discard-copy": [],
     "restore --discard-old": [],
-    "replicas remove": ["standby9"],
+    "replicas remove": ["replica9"],
     "ha down": [],
     "stack clean": [],
 }
@@ -89,7 +90,7 @@ def fill_folder(folder: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]
         servers / "pgbackrest.conf": f"pg1-path={servers / 'primary'}\n",
         servers / "copy-beside.json": '{"port": 1, "moment": "2024-05-01"}',
         servers / "primary.before-20240501" / "PG_VERSION": "15",
-        servers / "standby9" / "PG_VERSION": "15",
+        servers / "replica9" / "PG_VERSION": "15",
     }
     for path, text in files.items():
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -98,6 +99,8 @@ def fill_folder(folder: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]
     monkeypatch.setattr(clusters, "SYSTEM_STATE", folder / "var")
     return {
         "SAFEROUTE_ENV_FILE": str(folder / "profile" / "saferoute.env"),
+        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{free_port()},127.0.0.1:{free_port()}",
+        "SAFEROUTE_ANALYST_ADDRESS": f"127.0.0.1:{free_port()}",
         "SAFEROUTE_BACKUP_CONFIG": str(servers / "pgbackrest.conf"),
     }
 
