@@ -12,9 +12,11 @@ from starlette.responses import RedirectResponse, Response
 from starlette.routing import Match, Route
 from starlette.types import Scope
 
-# A link that has passed two gateways has %2523. The `?` of /check-in?home may be encoded too.
+# A link that has passed two gateways has %2523. The `?` of /check-in?home may be encoded too,
+# and a gateway may have added a slash after the page's name.
 _ENCODED = re.compile(
-    r"/(?P<page>[a-z-]+)(?P<query>(?:\?|%(?:25)*3[Ff]).*?)?%(?:25)*23(?P<fragment>[^?]*)"
+    r"/(?P<page>[a-z-]+)(?:/|%(?:25)*2[Ff])?"
+    r"(?P<query>(?:\?|%(?:25)*3[Ff]).*?)?%(?:25)*23(?P<fragment>[^?]*)"
 )
 _HEADERS = {"cache-control": "no-store", "referrer-policy": "no-referrer"}
 

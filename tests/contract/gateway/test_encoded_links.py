@@ -16,6 +16,9 @@ TOKEN = "Sent_Before-" + "aB" * 15 + "c"
     [
         *((f"{page}%23T", f"{page}#T") for page in ("alert", "contact", "check-in", "safety")),
         ("alert%2523T", "alert#T"),
+        ("alert/%23T", "alert#T"),
+        ("alert%2F%23T", "alert#T"),
+        ("check-in/?home%23T", "check-in?home#T"),
         ("alert%23T?utm_source=mail", "alert#T"),
         ("alert%23T/", "alert#T/"),
         ("alert%23T%0D%0Ax:y", "alert#T%0D%0Ax:y"),
@@ -34,13 +37,13 @@ def test_the_link_leads_to_its_page(caller: httpx.Client, sent: str, meant: str)
         assert urljoin(site + sent, answer.headers["location"]) == site + meant
 
 
-@pytest.mark.parametrize("path", ["/nowhere%23a", "/alert/%23a", "/alerts%23a"])
+@pytest.mark.parametrize("path", ["/nowhere%23a", "/alert/a%23a", "/alerts%23a"])
 def test_other_paths_are_not_redirected(caller: httpx.Client, path: str) -> None:
     assert caller.get(path).status_code == 404
 
 
 def test_the_token_is_in_no_log(caller: httpx.Client, front: Front, started: Apis) -> None:
-    for path in (f"/alert%23{TOKEN}", f"/check-in?home%23{TOKEN}"):
+    for path in (f"/alert%23{TOKEN}", f"/alert/%23{TOKEN}", f"/check-in?home%23{TOKEN}"):
         assert "<html" in caller.get(path, follow_redirects=True).text
         caller.post(path)
     caller.get("/alert", headers={"X-Request-Id": "after-the-links"})
