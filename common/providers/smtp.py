@@ -8,7 +8,9 @@ from functools import lru_cache
 from typing import Any
 from urllib.parse import SplitResult, unquote
 
-SCHEMES = ("smtp+starttls", "smtps", "smtp")
+from common.settings.addresses import SMTP_SCHEMES
+
+SCHEMES = SMTP_SCHEMES
 _REPLY_S = 30.0
 """Timeout for each SMTP reply before the e-mail's body is sent. It can be short, because a retry at
 that stage cannot cause a duplicate.

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Annotated
 from urllib.parse import urlsplit
 
@@ -9,6 +10,7 @@ from pydantic import Field, SecretStr
 
 PGMQ = "pgmq://"
 """The broker URL that selects PostgreSQL (pgmq) as the task queue."""
+SMTP_SCHEMES = ("smtp+starttls", "smtps", "smtp")
 Port = Annotated[int, Field(ge=0, le=65535)]
 _PATH = r"(/[\w.-]+)"
 _BACKUP_PLACES = (
@@ -39,6 +41,18 @@ def broker_address(address: SecretStr) -> SecretStr:
     if value != PGMQ and urlsplit(value).scheme not in ("redis", "rediss"):
         raise ValueError("the URL must be pgmq:// (the database), redis://... or rediss://...")
     return address
+
+
+def mail_server(address: SecretStr) -> SecretStr:
+    """Return a mail server's URL, or raise ValueError if its scheme or port is invalid."""
+    with suppress(ValueError):  # Its text could quote a part of the password.
+        url = urlsplit(address.get_secret_value())
+        if not address or (url.scheme in SMTP_SCHEMES and url.port != 0):
+            return address
+    raise ValueError(
+        "write smtp+starttls://user:password@host:587, smtps://... or smtp://..., with special "
+        "characters of the password percent-encoded"
+    )
 
 
 def backup_place(address: str) -> str:

@@ -1,22 +1,22 @@
 """Go on despite a bad setting, because a process that does not start sends no alarm.
 
-A setting with an invalid value or an unreadable line keeps the value with which the platform last
-started. If none is known it is left unset, unless that would be unsafe.
+A setting with an invalid value, an unreadable line or a mistyped name keeps the value with which
+the platform last started. If none is known it is left unset, unless that would be unsafe.
 """
 
 import logging
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from common.settings import file
-from common.settings.file import FileSettings
+from common.settings import file, names
+from common.settings.file import FileSettings, Statement
+from common.settings.names import PREFIX
 
-_PREFIX = "SAFEROUTE_"
 ESSENTIAL = frozenset(
     {
         # The default could mean other servers, or another installation's keys.
@@ -77,7 +77,7 @@ class Reading(NamedTuple):
 
 def variable(name: str) -> str:
     """Return the environment variable of a field."""
-    return _PREFIX + name.upper()
+    return PREFIX + name.upper()
 
 
 def last_good(path: Path) -> Path:
@@ -98,6 +98,13 @@ def read(model: type[FileSettings], path: Path) -> Reading:
         faults += [_fault(_field(name), part.slip, name in earlier) for name in lost]
         if not lost:
             faults.append(Fault("", part.slip))
+    for line, name in _mistyped(model, parts, earlier, given | set(in_file)):
+        in_file[name] = earlier[name]
+        problem = (
+            f"Line {line} of {path} names no setting, and {name} has disappeared. Correct the "
+            "name, or delete the line if you mean to remove that setting."
+        )
+        faults.append(_fault(_field(name), problem, True))
 
     overrides: dict[str, Any] = {}
     for name, problem in _invalid(model, in_file, {}).items():
@@ -126,8 +133,30 @@ def _earlier(path: Path) -> dict[str, str]:
     return {}
 
 
+def _mistyped(
+    model: type[FileSettings], parts: list[Statement], earlier: Mapping[str, str], given: set[str]
+) -> Iterator[tuple[int, str]]:
+    """Yield the line number and the right name wherever a new, unknown name has replaced a setting.
+
+    Neither is a fault by itself: a setting may be removed, and the file may hold other variables.
+    """
+    known = names.known(model)
+    absent = known - given
+    missing = {name: value for name, value in earlier.items() if name in absent}
+    above = 0
+    for part in parts:
+        line = above + part.text.removesuffix(part.text.lstrip()).count("\n") + 1
+        above += part.text.count("\n")
+        for name in file.names_in(part.text) if part.slip else [(part.name or "").upper()]:
+            if not name or name in known or name in earlier or name.startswith(names.OF_OTHERS):
+                continue
+            if right := names.meant(name, part.value, missing):
+                del missing[right]
+                yield line, right
+
+
 def _field(name: str) -> str:
-    return name.removeprefix(_PREFIX).lower() if name.startswith(_PREFIX) else ""
+    return name.removeprefix(PREFIX).lower() if name.startswith(PREFIX) else ""
 
 
 def _fault(name: str, problem: str, is_kept: bool) -> Fault:

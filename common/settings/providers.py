@@ -7,6 +7,8 @@ from typing import Annotated, Literal
 from pydantic import AfterValidator, Field, SecretStr
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
+from common.settings.addresses import mail_server
+
 GEMINI_URL = "https://generativelanguage.googleapis.com"
 OPENAI_URL = "https://api.openai.com/v1"
 
@@ -31,6 +33,14 @@ def _secret_url(url: SecretStr) -> SecretStr:
     return url
 
 
+def _secret_url_or_empty(url: SecretStr) -> SecretStr:
+    return _secret_url(url) if url else url
+
+
+_WebAddress = Annotated[
+    str, matching(r"https?://[^/?#\s]+\S*", "an address that begins with https:// or http://")
+]
+_MailFrom = Annotated[str, matching(r"(.+@.+)?", "a sender, as Safe Route <alerts@example.org>")]
 _PHONE = r"\+[1-9][0-9]{6,14}"
 Phone = Annotated[str, matching(_PHONE, "a phone number without spaces, as +15005550006")]
 Sender = Annotated[
@@ -88,7 +98,7 @@ class Providers(BaseSettings):
         default=None,
         description="Number for calls, if `SAFEROUTE_TWILIO_NUMBER` is not a number.",
     )
-    twilio_url: str = Field(
+    twilio_url: _WebAddress = Field(
         default="https://api.twilio.com", description="Address of Twilio's REST API."
     )
     twilio_per_second: int = Field(
@@ -107,12 +117,12 @@ class Providers(BaseSettings):
         pattern=r"^https?://\S+$",
         description="Address of your privacy notice, which is linked beside the terms.",
     )
-    smtp_url: SecretStr | None = Field(
+    smtp_url: Annotated[SecretStr, AfterValidator(mail_server)] | None = Field(
         default=None,
         description="Mail server: `smtp+starttls://user:password@host:587`, `smtps://...:465`, "
         "or unencrypted `smtp://127.0.0.1:25`.",
     )
-    mail_from: str | None = Field(
+    mail_from: _MailFrom | None = Field(
         default=None, description="Sender of e-mails, as `Safe Route <alerts@example.org>`."
     )
     operator_email: Mailbox | None = Field(
@@ -143,7 +153,7 @@ class Providers(BaseSettings):
         pattern=r"^https?://[^?#\s]+$",
         description="Address of Firebase Cloud Messaging.",
     )
-    ntfy_url: SecretStr | None = Field(
+    ntfy_url: Annotated[SecretStr, AfterValidator(_secret_url_or_empty)] | None = Field(
         default=None,
         description="ntfy server that contacts may connect, as `https://ntfy.sh` or "
         "`https://user:password@ntfy.example.org`.",
@@ -220,7 +230,7 @@ class Providers(BaseSettings):
         description="Key of Google's Routes API, which then adds durations, and walks where we "
         "have no streets.",
     )
-    google_routes_url: str = Field(
+    google_routes_url: _WebAddress = Field(
         default="https://routes.googleapis.com", description="Address of Google's Routes API."
     )
     loopback_endpoints: bool = Field(

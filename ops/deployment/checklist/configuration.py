@@ -3,21 +3,13 @@
 import difflib
 import os
 
-from common.settings import Settings, environment_file
+from common.settings import Settings, environment_file, names
+from common.settings.names import PREFIX
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, key_ids, own_profile
 from ops.deployment.local import environment
 from ops.people import expiry
 from ops.servers.nginx import is_usable_proxy
 from ops.shared.errors import OperatorError
-
-_PREFIX = "SAFEROUTE_"
-_READ_ELSEWHERE = (
-    *("ENV_FILE", "ADMIN_URL", "SERVERS", "SERVER_NAMES", "GATEWAY_HOST"),
-    *("HTTPS", "CERTIFICATE_FOLDER", "FRONT_PROXIES", "ACME_URL", "ACME_EMAIL", "ACME_CA"),
-    *("APPLIED_PROCESSES", "SUGGESTED_CONNECTIONS", "TLS_PROXIES"),
-)
-"""The settings that commands read by themselves, and that are not fields of `Settings`."""
-_OF_TESTS = ("TEST", "SHARED")
 
 
 def secrets(values: Settings) -> Verdicts:
@@ -61,20 +53,20 @@ def unknown(values: Settings) -> Verdicts:
     Other values are never shown, because a misspelt name may hold a password.
     """
     yield from (("problem", str(fault)) for fault in values.faults)
-    known = {*(name.upper() for name in Settings.model_fields), *_READ_ELSEWHERE}
+    known = {name.removeprefix(PREFIX) for name in names.known(Settings)}
     given = {name.upper() for name in (*os.environ, *environment.read(environment_file()))}
-    ours = {name.removeprefix(_PREFIX) for name in given if name.startswith(_PREFIX)}
-    names = sorted(name for name in ours - known if not name.startswith(_OF_TESTS))
-    for name in names:
+    ours = (name for name in given if name.startswith(PREFIX))
+    checked = {name.removeprefix(PREFIX) for name in ours if not name.startswith(names.OF_OTHERS)}
+    for name in sorted(checked - known):
         nearest = difflib.get_close_matches(name, known, n=1)
-        advice = f"did you mean {_PREFIX}{nearest[0]}?" if nearest else "remove it"
-        yield "warning", f"{_PREFIX}{name} is not a setting, and is ignored: {advice}"
-    if not names:
-        yield "ok", f"every {_PREFIX} name is a known setting"
+        advice = f"did you mean {PREFIX}{nearest[0]}?" if nearest else "remove it"
+        yield "warning", f"{PREFIX}{name} is not a setting, and is ignored: {advice}"
+    if checked <= known:
+        yield "ok", f"every {PREFIX} name is a known setting"
     for proxy in values.trusted_proxies.split(","):
         if proxy and not is_usable_proxy(proxy):
             advice = "list only your proxies' addresses or networks, such as 10.0.0.0/24"
-            yield "warning", f"{_PREFIX}TRUSTED_PROXIES should not have {proxy}: {advice}"
+            yield "warning", f"{PREFIX}TRUSTED_PROXIES should not have {proxy}: {advice}"
 
 
 def server_settings(_: Settings) -> Verdicts:

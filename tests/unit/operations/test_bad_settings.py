@@ -24,8 +24,15 @@ SLIPS = (
     "saferoute_ai_timeout=0",
     "SAFEROUTE_TERMS_URL=",
     "SAFEROUTE_SMTP_URL=${HUNTER2}",
+    "SAFEROUTE_SMTP_URL=smpt://ops:hunter2@mail.example",
+    "SAFEROUTE_SMTP_URL=smtps://mail.example:hunter2",
+    "SAFEROUTE_MAIL_FROM=hunter2",
+    "SAFEROUTE_NTFY_URL=hunter2.example",
+    "SAFEROUTE_TWILIO_URL=htps://hunter2.example",
+    "SAFEROUTE_GOOGLE_ROUTES_URL=hunter2.example",
     "ask hunter2 about SAFEROUTE_TLS_CA",
 )
+TOKEN = "SAFEROUTE_TWILIO_AUTH_TOKEN='hunter2'\n"
 MAIL = '[[email]]\nname = "{}"\nurl = "{}://mail.example"\nmail_from = "a@example.org"\n'
 
 
@@ -81,6 +88,59 @@ def test_an_invalid_value_keeps_the_earlier_one(file):
     save(file, good.replace("+15005550006", "+1 500 555 0007"))
     assert settings().twilio_number == "+15005550006"
     assert faults.last_good(file).stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "SAFEROUTE_TWILIO_AUTH_TOKN='hunter2'",
+        "SAFEROUTE_TWILIO_AUTH_TOKN='another'",
+        "SAFEROUTE_TWILIO_AUTH_TOKN='hunter2",
+        "SAFEROUT_TWILIO_AUTH_TOKEN='another'",
+        "TWILIO_AUTH_TOKEN='another'",
+        "SAFEROUTE_TWILIO_KEY='hunter2'",
+        "SAFEROUTE_TWILIO_AUTH_TOKENhunter2hunter2hunter2=",
+    ],
+)
+def test_a_mistyped_name_keeps_the_earlier_value(file, capsys, line):
+    good = start(file, TOKEN)
+    save(file, broken := good.replace(TOKEN, f"{line}\n"))
+    open_profile(must_start=True)
+    environment.remember(file)
+    assert settings().twilio_auth_token.get_secret_value() == "hunter2"
+    assert file.read_text() == broken
+
+    assert settings_file.show_faults()
+    said = capsys.readouterr().out.replace(str(file), "")
+    assert f"Line {broken.splitlines().index(line) + 1} of" in said
+    assert "SAFEROUTE_TWILIO_AUTH_TOKEN keeps the value" in said
+    assert "hunter2" not in said.lower()
+    with pytest.raises(OperatorError):
+        choices.apply(choices.Choices())
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "",
+        f"# {TOKEN}",
+        "SAFEROUTE_TELEGRAM_BOT_TOKEN='hunter2'",
+        "SAFEROUTE_ACME_CA='hunter2'",
+        "PGBACKREST_REPO1_S3_TOKEN='hunter2'",
+        "SAFEROUTE_OUR_NOTE='Twilio is off'",
+    ],
+)
+def test_a_setting_can_be_removed_on_purpose(file, line):
+    save(file, start(file, TOKEN).replace(TOKEN, f"{line}\n"))
+    assert (settings().twilio_auth_token, settings().faults) == (None, ())
+
+
+def test_an_unknown_name_is_no_fault_if_it_replaces_nothing(file):
+    similar = "SAFEROUTE_TWILIO_AUTH_TOKEN_2='spare'\n"
+    save(file, start(file, TOKEN) + similar)
+    assert not settings().faults
+    save(file, start(file, file.read_text()).replace(TOKEN, ""))
+    assert (settings().twilio_auth_token, settings().faults) == (None, ())
 
 
 @pytest.mark.parametrize("name", ["BACKUP_TO", "ANALYST_ADDRESS", "API_PORT"])

@@ -5,6 +5,7 @@ import ssl
 import subprocess
 
 import pytest
+from pydantic import SecretStr
 
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
@@ -94,7 +95,7 @@ def test_a_sender_may_have_an_international_domain(stand_ins) -> None:
 
 
 def test_a_sender_without_an_address_is_rejected(stand_ins) -> None:
-    values = settings_of(stand_ins, mail_from="Safe Route")
+    values = settings_of(stand_ins).model_copy(update={"mail_from": "Safe Route"})
     with pytest.raises(RefusedError, match="SAFEROUTE_MAIL_FROM"):
         channels_of(values).send(a_message("email", MAILBOX))
 
@@ -109,10 +110,10 @@ def test_a_sender_without_an_address_is_rejected(stand_ins) -> None:
 )
 def test_nothing_is_sent_unencrypted_by_mistake(stand_ins, url: str, said: str) -> None:
     url = url.replace("HOST", f"127.0.0.1:{stand_ins.smtp_port}")
+    # `model_copy` skips the validation of settings, which would refuse a wrong scheme first.
+    values = settings_of(stand_ins).model_copy(update={"smtp_url": SecretStr(url)})
     with pytest.raises(RefusedError, match=re.escape(said)):
-        channels_of(settings_of(stand_ins, smtp_url=url)).send(
-            a_message("email", "zoe@example.org")
-        )
+        channels_of(values).send(a_message("email", "zoe@example.org"))
     assert stand_ins.recorder.records("email") == []
 
 
