@@ -20,6 +20,7 @@ import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, pointOf, USABLE_MS, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
 import { person } from "./session.js";
+import { silenceWhile } from "./silence.js";
 import { beginSilentButton } from "./silent-button.js";
 import { ring } from "./sound.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
@@ -47,7 +48,7 @@ let cancelledId = null;
 let queuing = Promise.resolve();
 
 /** Return whether the walker has raised a silent SOS here, so that the page must make no sound and show no alert. */
-export const isHiding = () => Boolean(alert?.silent) && (isFollowed(alert) || Boolean(alert.isSent));
+const isHiding = () => Boolean(alert?.silent) && (isFollowed(alert) || Boolean(alert.isSent));
 
 /** @param {any} next */
 function show(next) {
@@ -320,6 +321,7 @@ function draw() {
 export const forgetAlert = () => show(null);
 
 export async function beginHelp() {
+  silenceWhile(isHiding);
   byId("sos").onclick = () => callForHelp();
   beginSilentButton(() => callForHelp("silent"));
   byId("alert-open").onclick = openDialog;

@@ -10,12 +10,12 @@ import { byId, inputById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
-import { isHiding } from "./help.js";
 import { lacksGuidance, maneuvers } from "./maneuvers.js";
 import { bestFix, lastFix } from "./position.js";
 import { preference, recall, remember, setPreference } from "./preferences.js";
 import { chooseOptions } from "./route-options.js";
 import { scene } from "./scene.js";
+import { isSilenced, mayMakeSound } from "./silence.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
 import { changeWalk, continueHere, onTracking, tracking } from "./tracking.js";
 import { fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
@@ -59,8 +59,8 @@ let shownDeadline = "";
 let guidanceTimer = 0;
 
 /** Give a direction to the screen reader and the voice. Both would give away a walker who is hiding. @param {string | null} text */
-function announce(text) {
-  if (text && !isHiding()) {
+async function announce(text) {
+  if (text && (await mayMakeSound())) {
     // A new node is announced even if it repeats the last text.
     byId("turn-spoken").replaceChildren(text);
     speak(text);
@@ -72,7 +72,7 @@ function speak(text) {
   // Plain steps are in English, which a voice of another language cannot read.
   const isForeign = !shownNotice && language !== "en" && lacksGuidance(tracking.walk?.route);
   // Stay silent after any SOS, because the walker may be hiding.
-  if (preference("speech") && !isForeign && !byId("sos").dataset.state && "speechSynthesis" in window) {
+  if (preference("speech") && !isForeign && !byId("sos").dataset.state && !isSilenced() && "speechSynthesis" in window) {
     speechSynthesis.cancel();
     speechSynthesis.speak(Object.assign(new SpeechSynthesisUtterance(text), { lang: language }));
   }

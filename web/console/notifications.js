@@ -3,6 +3,7 @@
 // that the walker is fine) if the notification's button is pressed.
 
 import { rpc } from "./call.js";
+import { mayMakeSound } from "./silence.js";
 import { read } from "./store.js";
 
 /** The service worker's global scope. It is typed as `any` because TypeScript's DOM library does not describe it. @type {any} */
@@ -17,6 +18,7 @@ export async function showNotification({ title, body, id, event, link = event?.l
   const isAboutContact = event?.type === "contact";
   const isCalm = isAboutContact || (event?.type === "alert" && CALM_EVENTS.includes(event.event));
   const words = isWarning ? await read("push-words") : null;
+  const isSilent = !(await mayMakeSound());
   await worker.registration.showNotification(title || "Safe Route", {
     body,
     // All warnings use the same tag, so that a new warning replaces the previous one. `renotify` makes the replacement sound and vibrate
@@ -24,7 +26,8 @@ export async function showNotification({ title, body, id, event, link = event?.l
     tag: isWarning ? "warning" : id,
     renotify: isWarning,
     requireInteraction: true,
-    vibrate: isCalm ? undefined : [400, 200, 400, 200, 400],
+    silent: isSilent || null,
+    vibrate: isCalm || isSilent ? undefined : [400, 200, 400, 200, 400],
     icon: new URL("./icon-192.png", import.meta.url).href,
     // A check-in does not answer an alarm, the end of a watch or "Are you home?", so those notifications only open their page.
     actions:

@@ -3,6 +3,7 @@
 
 import { api } from "./call.js";
 import { noteCode } from "./codes.js";
+import { mayMakeSound } from "./silence.js";
 import { read, values, write } from "./store.js";
 
 const CHECK_MS = 3000;
@@ -57,7 +58,8 @@ async function onRefused({ walk, given, person }, { status, code, message, detai
   const { registration } = /** @type {any} */ (globalThis);
   const body = registration && (await read("push-words"))?.endRefused;
   if (body) {
-    await registration.showNotification("Safe Route", { body, requireInteraction: true }).catch(() => null);
+    const silent = (await mayMakeSound()) ? null : true;
+    await registration.showNotification("Safe Route", { body, requireInteraction: true, silent }).catch(() => null);
   }
 }
 

@@ -1,6 +1,8 @@
 // @ts-check
 // The sound and vibration of a warning.
 
+import { mayMakeSound } from "./silence.js";
+
 /** @type {AudioContext | undefined} */
 let audio;
 
@@ -17,7 +19,11 @@ export function prepareSound() {
   }
 }
 
-export function ring() {
+/** Ring and vibrate, unless the walker has a silent alert. */
+export async function ring() {
+  if (!(await mayMakeSound())) {
+    return;
+  }
   navigator.vibrate?.([400, 200, 400, 200, 400]);
   if (audio?.state !== "running") {
     return;

@@ -7,6 +7,7 @@ import { byId, dialogById, say } from "./dom.js";
 import { isExcused } from "./due.js";
 import { askToEndWalk } from "./end-walk.js";
 import { callForHelp } from "./help.js";
+import { isSilenced, mayMakeSound } from "./silence.js";
 import { ring } from "./sound.js";
 import { onTracking, tracking } from "./tracking.js";
 import { checkIn, extendWalk } from "./watch-changes.js";
@@ -45,6 +46,12 @@ function draw() {
     dialog.close();
     return;
   }
+  if (isSilenced()) {
+    dialog.close();
+    // Keep asking, so that the warning returns once the silent alert is over.
+    mayMakeSound();
+    return;
+  }
   const isAtDoor = warning.cause === "at_destination";
   // Offer no "I'm OK" at the arrival time. A walker who is home would tap it and fall asleep, and the watch would go on to an alarm.
   const isOverdue = warning.cause === "overdue";
@@ -63,7 +70,7 @@ function draw() {
   }
   if (Date.now() - rungAt > RING_EVERY_MS) {
     rungAt = Date.now();
-    ring();
+    ring().then(() => isSilenced() && dialog.close());
   }
 }
 

@@ -157,7 +157,7 @@ async def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
         town, phone, "to_char((state_since + 2 * grace) at time zone 'Asia/Kolkata', 'HH24:MI')"
     )
     await expect(warning).to_contain_text(f"{due}, or we alert your contacts.")
-    assert "vibration" in await page.evaluate("signals")
+    await page.wait_for_function("() => signals.includes('vibration')")
     await phone.check("missing-1-warning")
     await tap_twice(phone, "I’m OK", until=NO_DIALOG)
     await expect(warning).to_be_hidden()

@@ -1,6 +1,7 @@
 """The console's silent SOS, which must not give the walker away."""
 
 import asyncio
+import json
 
 from playwright.async_api import expect
 
@@ -10,6 +11,8 @@ from tests.contract.pages.steps import (
     START,
     alerts,
     assert_followed,
+    change_watch,
+    end_alert,
     leave_route,
     set_out,
     settle_in,
@@ -27,6 +30,11 @@ update core.alerts set raised_at = now() - interval '70 min', ended_at = now() -
     provisional_until = now() + interval '20 min'
 where user_id = %s
 """
+BE_LATE = "update core.watches set expected_at = now() where user_id = %s"
+PUSH = """(data) => new Promise((resolve) => {
+  registration.showNotification = async (_, {silent, vibrate}) => resolve([silent, vibrate]);
+  dispatchEvent(Object.assign(new PushEvent("push", {data}), {waitUntil: () => null}));
+})"""
 CALLS = """
 select coalesce(array_agg(e.content -> 'silent' = 'true' order by e.number), '{}')
 from core.alert_events as e inner join core.alerts as a using (alert_id)
@@ -89,6 +97,45 @@ async def test_a_long_press_raises_it_and_the_phone_stays_silent(town: Town, pho
     await assert_followed(town, phone, 38.9011)
     await page.goto(link)
     await expect(page.locator("#next")).to_contain_text("Do NOT call")
+
+
+async def test_one_from_another_device_stops_a_ringing_warning(town: Town, phone: Phone) -> None:
+    page, warning = phone.page, phone.page.get_by_role("alertdialog")
+    await set_out(town, phone, "screen")
+    town.database.execute(BE_LATE, [phone.walker.person])
+    change_watch(town, phone.walker, "concern", "overdue")
+    await page.wait_for_function("() => signals.includes('vibration')")
+
+    town.call("raise_sos", phone.walker, silent=True)
+    await page.evaluate("signals.length = 0")
+    await expect(warning).to_be_hidden(timeout=25_000)
+    assert await page.evaluate("signals") == []
+    await expect(page.locator("#alert-bar")).to_be_hidden()
+
+    end_alert(town, phone.walker, "resolved", "walker")
+    await expect(warning).to_be_visible(timeout=25_000)
+    await page.wait_for_function("() => signals.includes('vibration')")
+
+
+async def test_one_from_another_device_stops_directions_and_notifications(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    number = await set_out(town, phone, "screen")
+    await phone.tap("Speak the directions")
+    town.call("raise_sos", phone.walker, silent=True)
+    token = town.one(ALARM_LINK, number).partition("#")[2]
+    town.one("select api.resolve_by_link(%s, news => 1)", token)
+    await page.evaluate("signals.length = 0")
+    await leave_route(town, phone)
+
+    # This warning was on its way to the phone when she raised the SOS.
+    await page.evaluate("navigator.serviceWorker.ready")
+    (worker,) = page.context.service_workers
+    shown = await worker.evaluate(PUSH, json.dumps({"id": "1", "event": {"type": "watch"}}))
+    assert shown == [True, None]
+    assert await page.evaluate("signals") == []
+    await expect(page.locator("#turn-spoken")).not_to_contain_text("left the route")
 
 
 async def test_a_late_position_and_the_red_button_keep_it_silent(town: Town, phone: Phone) -> None:
