@@ -46,7 +46,7 @@ begin
                 'core.watches',
                 'state_since starts_at expected_at checked_in_at heard_at heard_elsewhere_at located_at eta told_eta '
                 'arriving_since off_route_since strayed_at crossed_at still_since stop_since warned_for answer_by '
-                'excused_until next_look_at skipped_look_at',
+                'excused_until next_look_at skipped_look_at halfway_since',
                 't.next_look_at is not null and t.journey_id <> all($4)'
             ),
             -- Otherwise her next positions would count as older than the walk, or than her last position.

@@ -16,6 +16,8 @@ declare
     v_arrival record;
     v_anchor geometry := p_watch.last_position;
     v_anchor_at timestamptz := p_watch.located_at;
+    v_place_m float8;
+    v_moved_m float8;
     v_seconds float8;
     v_weight float8;
 begin
@@ -93,12 +95,29 @@ begin
         watch.last_position := v_point.geom;
         watch.located_at := v_point.recorded_at;
         v_located_m := v_at_m;
-        if watch.still_after is not null
+        if watch.still_after is not null then
             -- Positions count as one place within 50 m, or within twice their accuracy if that is more.
-            and coalesce(core.metres_apart(watch.still_at, v_point.geom) > greatest(50, 2 * v_point.accuracy_m), true)
-        then
-            watch.still_since := v_point.recorded_at;
-            watch.still_at := v_point.geom;
+            v_place_m := greatest(50, 2 * v_point.accuracy_m);
+            v_moved_m := core.metres_apart(watch.still_at, v_point.geom);
+            if coalesce(v_moved_m > v_place_m, true) then
+                -- She may be lying at the edge of the place, where noise alone crosses it. So the next place is the
+                -- one that she reached halfway, and its time counts from then. Overlapping places would warn more
+                -- slow walkers, which the 15 s make up for. They would not for the wider places of coarse positions.
+                if v_moved_m is not null and v_place_m = 50
+                    and core.metres_apart(watch.halfway_at, v_point.geom) <= v_place_m
+                then
+                    watch.still_since := least(watch.halfway_since + interval '15 seconds', v_point.recorded_at);
+                    watch.still_at := watch.halfway_at;
+                else
+                    watch.still_since := v_point.recorded_at;
+                    watch.still_at := v_point.geom;
+                end if;
+                watch.halfway_since := null;
+                watch.halfway_at := null;
+            elsif watch.halfway_since is null and v_moved_m > v_place_m / 2 then
+                watch.halfway_since := v_point.recorded_at;
+                watch.halfway_at := v_point.geom;
+            end if;
         end if;
         -- Coarse positions show a stop only once she could have walked well out of that circle.
         if v_point.accuracy_m > 25 then

@@ -22,6 +22,8 @@ begin
         crossed_at = n.crossed_at,
         still_since = n.still_since,
         still_at = n.still_at,
+        halfway_since = n.halfway_since,
+        halfway_at = n.halfway_at,
         shortest_stop = n.shortest_stop,
         battery_pct = n.battery_pct,
         is_battery_low = n.is_battery_low,

@@ -45,6 +45,8 @@ begin
         still_after = p_watch.still_after,
         still_since = p_watch.still_since,
         still_at = p_watch.still_at,
+        halfway_since = p_watch.halfway_since,
+        halfway_at = p_watch.halfway_at,
         shortest_stop = p_watch.shortest_stop,
         failed_at = p_watch.failed_at,
         was_late = p_watch.was_late,

@@ -65,6 +65,8 @@ create table if not exists core.watches (
     is_deviation_named boolean not null default false,
     is_still_after_named boolean not null default false,
     shortest_stop interval,
+    halfway_since timestamptz,
+    halfway_at geometry (point, 4326),
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -115,7 +117,7 @@ comment on column core.watches.start_m is 'The start of the walk, in UTM coordin
 comment on column core.watches.checkpoints_m is 'For a round trip, the points along the route that the walker has not passed yet, in UTM coordinates. It becomes null once most are passed, and only then can the walker count as having arrived. It is always null for other walks.';
 comment on column core.watches.tell_arrival is 'Whether contacts get a message when the walker arrives.';
 comment on column core.watches.still_after is 'How long the walker may stay in one place before they are warned; null if this is not checked.';
-comment on column core.watches.still_since is 'When the walker reached still_at.';
+comment on column core.watches.still_since is 'When the walker reached still_at, or up to 15 s later.';
 comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null unless still_after is set.';
 comment on column core.watches.failed_at is 'When the last check of the watch raised an error; null if it succeeded.';
 comment on column core.watches.was_late is 'Whether a concern has ever been due. Ending the walk then needs the cancel code, unless positions show the walker at her destination.';
@@ -137,6 +139,9 @@ comment on column core.watches.is_deadline_estimated is 'Whether the server chos
 comment on column core.watches.is_deviation_named is 'Whether a call has set deviation_m, perhaps to null. A route then does not give it its default.';
 comment on column core.watches.is_still_after_named is 'Whether a call has set still_after, perhaps to null. A route then does not give it its default.';
 comment on column core.watches.shortest_stop is 'How long positions as coarse as her newest must stay in one place before they show a stop; null if it is accurate.';
+comment on column core.watches.halfway_since is 'When the walker reached halfway_at.';
+comment on column core.watches.halfway_at is
+'Her first position that was more than halfway out of the place at still_at, WGS 84. It becomes the next such place.';
 -- The watches of one sweep share their next_look_at. With deduplication, one old row that a scan cannot yet mark as
 -- dead would keep the entries of all the others, and each sweep would read their rows until the next vacuum.
 create index if not exists watches_due on core.watches (next_look_at) with (deduplicate_items = off)
