@@ -3,7 +3,10 @@ select plan(4);
 
 create temporary table tokens as select core.random_token() as token from generate_series(1, 5000);
 create temporary table signs as
-select sign, count(*) as times from tokens as t, string_to_table(t.token, null) as sign
+select
+    sign,
+    count(*) as times
+from tokens as t, string_to_table(t.token, null) as sign
 group by sign;
 
 select is_empty($$select from tokens where token !~ '^[A-Za-z0-9]{43}$'$$, 'a token has 43 letters and digits');

@@ -64,7 +64,10 @@ select pg_temp.turn_back();
 select is(pg_temp.collapse(1, 29), 'active started', 'without a route she may stop on the way');
 select is(pg_temp.collapse(30, 41), 'alarm overdue', 'but she is reported if she does not get home');
 
-select pg_temp.start(), pg_temp.watch(), pg_temp.turn_back();
+select
+    pg_temp.start(),
+    pg_temp.watch(),
+    pg_temp.turn_back();
 select is(tests.sweep(10), 'late silence', 'the server''s deadline does not excuse a phone that never sends');
 
 select pg_temp.start();
@@ -103,21 +106,26 @@ select is(pg_temp.watch('tell_arrival => false') ->> 'is_riding', 'true', 'a cal
 select is(pg_temp.watch('route => null') ->> 'is_riding', 'false', 'one that names it does');
 
 select pg_temp.start();
-select ok(
-    w @> '{"silence_after": null, "still_after": null, "deviation_m": null, "battery_floor": null}' and pg_temp.minutes(w) = 17,
-    'null turns every check off but the deadline'
-)
+select
+    ok(
+        w @> '{"silence_after": null, "still_after": null, "deviation_m": null, "battery_floor": null}' and pg_temp.minutes(w) = 17,
+        'null turns every check off but the deadline'
+    )
 from pg_temp.watch($$
     route => $1, expected_at => null, check_in_every => null, silence_after => null, still_after => null,
     deviation_m => null, battery_floor => null
 $$) as w;
 
-select pg_temp.start(), pg_temp.watch();
+select
+    pg_temp.start(),
+    pg_temp.watch();
 select ok(
     pg_temp.call('replace_route', '$1') @> '{"still_after": "00:05:00", "deviation_m": 100}',
     'a route that comes later brings its checks'
 );
-select pg_temp.start(), pg_temp.watch('still_after => null, deviation_m => null');
+select
+    pg_temp.start(),
+    pg_temp.watch('still_after => null, deviation_m => null');
 select ok(pg_temp.call('replace_route', '$1') @> '{"still_after": null, "deviation_m": null}', 'but not those that are turned off');
 
 select pg_temp.start();
@@ -127,14 +135,20 @@ select pg_temp.start();
 select is(pg_temp.minutes(pg_temp.watch($$route => $1, starts_at => now() + '1 hour'$$)), 77, 'a planned walk is timed from its start');
 select is(pg_temp.minutes(pg_temp.watch($$starts_at => now() + '2 hours'$$)), 137, 'a new start moves the deadline');
 select is(pg_temp.minutes(pg_temp.call('check_in')), 17, 'so does setting out early');
-select pg_temp.start(), pg_temp.watch($$starts_at => now() + '1 hour', expected_at => now() + '90 minutes'$$);
+select
+    pg_temp.start(),
+    pg_temp.watch($$starts_at => now() + '1 hour', expected_at => now() + '90 minutes'$$);
 select throws_ok($t$select pg_temp.watch($$starts_at => now() + '2 hours'$$)$t$, 'SR018', null, 'the start cannot pass her own deadline');
 
 select pg_temp.start(6000, false);
 select is(pg_temp.minutes(pg_temp.watch()), 59, 'a walk that starts without a position gets an hour');
-select pg_temp.turn_back(), tests.send(1, 0), tests.sweep(1);
+select
+    pg_temp.turn_back(),
+    tests.send(1, 0),
+    tests.sweep(1);
 select ok(w.expected_at between tests.at(150) and tests.at(155), 'its first position shows how far she has to go')
-from core.watches as w where w.journey_id = tests.this_walk();
+from core.watches as w
+where w.journey_id = tests.this_walk();
 select pg_temp.start(0);
 select is(pg_temp.minutes(pg_temp.watch()), 59, 'a round trip without a route gets an hour');
 select pg_temp.start(200000);
@@ -147,7 +161,10 @@ select pg_temp.watch($$expected_at => now() + '20 minutes', silence_after => nul
 select throws_ok($$select pg_temp.call('extend_watch', 'null')$$, 'SR018', null, 'a timer cannot lose its time');
 
 -- The watch of an earlier release has a route, but neither a deadline nor still_after.
-select pg_temp.start(), pg_temp.watch('route => $1'), pg_temp.turn_back();
+select
+    pg_temp.start(),
+    pg_temp.watch('route => $1'),
+    pg_temp.turn_back();
 update core.watches set expected_at = null, still_after = null, is_deadline_estimated = false
 where journey_id = tests.this_walk();
 select is(pg_temp.collapse(1, 40), 'active started', 'an upgrade raises no alarm for a walk that is under way');

@@ -114,7 +114,8 @@ select is(pg_temp.watch(3, 20), 'planned', 'a watch that starts in 20 minutes is
 select pg_temp.check_in(5, 3);
 select is(pg_temp.state(3), 'active check_in', 'a check-in starts a planned watch early');
 -- Earlier releases have stored watches without any check.
-update core.watches set expected_at = null where journey_id = tests.walk_id(3);
+update core.watches set expected_at = null
+where journey_id = tests.walk_id(3);
 select pg_temp.sweep(300);
 select is(pg_temp.state(3), 'active check_in', 'without an expected arrival the walker is never late');
 select pg_temp.sweep(24 * 60 + 5.1);
