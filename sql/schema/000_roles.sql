@@ -155,12 +155,18 @@ begin
         from (values
             -- Do not log the details of errors, because they may contain a position.
             ('authenticator', 'log_error_verbosity', 'terse'),
+            ('worker', 'log_error_verbosity', 'terse'),
             -- Do not log the parameters of slow statements, because they may contain a position or identify a person.
             ('authenticator', 'log_parameter_max_length', '0'),
             ('saferoute_owner', 'log_parameter_max_length', '0'),
+            ('worker', 'log_parameter_max_length', '0'),
+            ('operator', 'log_parameter_max_length', '0'),
+            ('analyst', 'log_parameter_max_length', '0'),
+            ('replicator', 'log_parameter_max_length', '0'),
             -- Do not log error messages, because they may quote personal data ("invalid input syntax for type ...").
-            -- The API itself logs the failures that the server causes.
+            -- The API and the workers themselves log the failures that the server causes.
             ('authenticator', 'log_min_messages', 'log'),
+            ('worker', 'log_min_messages', 'log'),
             -- Turn JIT off for operators. For a query on the views over the system catalogue, JIT compilation took 8 s
             -- while the query itself took 0.4 s.
             ('operator', 'jit', 'off'),

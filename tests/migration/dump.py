@@ -23,10 +23,14 @@ def dump(connection: psycopg.Connection, *options: str) -> str:
 
 
 def roles(connection: psycopg.Connection) -> str:
-    """Return the server's roles with their settings and memberships."""
+    """Return the server's roles with their settings and memberships, as sorted lines.
+
+    The order of a role's settings depends on when each was added, and means nothing.
+    """
     options = ("--roles-only", "--no-role-passwords")
     where = (*_address(connection), "-l", connection.info.dbname)
-    return _normal(run("pg_dumpall", *options, *where, env=_password(connection)))
+    text = _normal(run("pg_dumpall", *options, *where, env=_password(connection)))
+    return "\n".join(sorted(text.splitlines()))
 
 
 def schema_text(connection: psycopg.Connection, *options: str) -> str:
