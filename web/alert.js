@@ -236,7 +236,8 @@ function showNextCall(alert) {
 function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
   var news = words.has_news + (alert.state === "active" ? " " + words.active : "");
-  var state = fill((!isOver && (hasNews ? news : own)) || stateText(alert), { name: alert.from_name });
+  var objection = alert.has_objection ? words.objection + " " : "";
+  var state = fill(objection + ((!isOver && (hasNews ? news : own)) || stateText(alert)), { name: alert.from_name });
   if (isStale()) {
     return words.offline + " " + fill(words.stale, { ago: elapsed(Date.now() - heardAt), text: state });
   }

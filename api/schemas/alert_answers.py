@@ -10,6 +10,7 @@ from api.schemas.shapes import (
     TEXT,
     TIME,
     WHOLE,
+    about,
     list_of,
     nullables,
     one_of,
@@ -110,6 +111,9 @@ COMPONENTS: dict[str, Schema] = {
         silent=FLAG,
         advice=nullable(one_of("call", "read_first", "do_not_call")),
         has_new_words=FLAG,
+        has_objection=about(
+            FLAG, "Since your last answer, another contact has said that the walker is not safe."
+        ),
         battery_pct=nullable({"type": "number"}),
         **nullables(_WALK, "walk", "first_walk"),
         concern_at=nullable(TIME),

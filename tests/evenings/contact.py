@@ -231,6 +231,27 @@ class Contact:
                 network,
             )
 
+    def objects(self, about="Ana", by="sms", **network):
+        """Say that she is not safe, about an alarm that is open or that a contact has closed."""
+        message, evening = self.read(about, ALARMS | {"reminder"}), self.evening
+        if not message or self.record.of(self.name, "set_out", "pressed"):
+            return  # Her words could be a cry of her own.
+        said = evening.choose(words.FREE) if by == "sms" and message.channel == "sms" else None
+
+        def answered(_):
+            page = self.server.call("api.alert_by_link", token=message.token)
+            if page.get("alert_id") and not page["ended_at"]:
+                evening.note_if_reopened(about, page["alert_id"])
+                evening.note("objected", about, who=self.name, alert=page["alert_id"], words=said)
+
+        def by_page():
+            answered(self.server.call("api.resume_by_link", token=message.token))
+
+        if said:
+            self.text(f"NOT SAFE {about}. {said}", answered, **network)
+        else:
+            evening.send(by_page, **network)
+
     def thanks(self):
         """Answer the news that somebody else is helping."""
         if self.is_asked("Someone is now helping"):

@@ -123,11 +123,12 @@ class Evening:
             (given["lon"] - LON) * _EAST, (given["lat"] - LAT) * _METRES
         )
         _, text, _ = texts.message(claim["text"], given, claim["channel"], claim["language"])
+        is_messenger = claim["channel"] in ("telegram", "ntfy")  # These have the link in a button.
         self.record.messages.append(
             Message(
                 self.now, to, given.get("from_name", to), claim["template"], claim["channel"],
                 alert=claim["event"].get("alert_id"),
-                token=token_in(text), text=text,
+                token=token_in(given["link"] if is_messenger else text), text=text,
                 place=place,
                 key=claim["idempotency_key"],
                 says_at=given.get("raised_at") and self.server.seconds(given["raised_at"]),

@@ -11,6 +11,7 @@ from itertools import chain, pairwise
 
 from tests.evenings import timetable
 from tests.evenings.advice import advice_is_right, silence_is_advised
+from tests.evenings.bad_news import bad_news_reaches_phones, old_pages_close_nothing
 from tests.evenings.passed_on import words_reach_phones
 from tests.evenings.record import (
     ALARMS,
@@ -105,6 +106,7 @@ def _alarms_go_on(r: Record, her: str) -> Findings:
 def calls_are_told(r: Record, her: str) -> Findings:
     yield from _alarms_go_on(r, her)
     yield from words_reach_phones(r, her)
+    yield from bad_news_reaches_phones(r, her)
     for press in r.of(her, "pressed"):
         for who, due in _reachable(r, her, press.at, _SOON_S):
             if _taken_back(r, press, due):
@@ -224,6 +226,7 @@ def _stale_pages_change_nothing(r: Record, her: str) -> Findings:
 
 def good_news_is_true(r: Record, her: str) -> Findings:
     yield from _stale_pages_change_nothing(r, her)
+    yield from old_pages_close_nothing(r, her)
     for m in r.sent(her, ARRIVALS):
         yield any(f.at <= m.at for f in r.of(her, "got_home")), "an arrival was not true", m.at
     for m in r.sent(her, ALL_CLEARS):

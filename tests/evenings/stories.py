@@ -231,7 +231,7 @@ class _Author(Random):
         who = self.choice([name for name in self.people if name != walker])
         about = {"about": walker, "old_message": self.maybe(0.25)}
         weights = {"helps": 7, "closes": 4, "ends": 5, "chats": 3, "writes": 2, "withdraws": 1}
-        weights |= {"declines": 2, "doubts": 1, "remarks": 3}
+        weights |= {"declines": 2, "doubts": 1, "remarks": 3, "objects": 3}
         match self.choices(list(weights), weights.values())[0]:
             case "helps":
                 return self.call(at, who, "helps", **about, by=self.maybe(0.6, "sms", "sms", "key"))
@@ -239,6 +239,8 @@ class _Author(Random):
                 return self.call(at, who, "closes", **about, by=self.maybe(0.4, "sms"))
             case "declines" | "doubts" | "remarks" as does:
                 return self.call(at, who, does, about=walker)
+            case "objects":
+                return self.call(at, who, "objects", about=walker, by=self.maybe(0.4, "page"))
             case "ends":
                 does, by = self.choice(("cancels", "says_safe")), self.maybe(0.2, "laptop")
                 return self.call(at, walker, does, by=by, forced=self.maybe(0.5))

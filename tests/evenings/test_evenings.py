@@ -12,7 +12,6 @@ from tests.evenings.stories import FIRST_SEED_OF_RIDES, PLOTS, draw, plotted, re
 STORIES = (Path(__file__).parent / "faults.txt").read_text().split("\n\n")
 NOT_PLAYED = {
     "It changes only what a page shows.": "set_walk_note share_journey revoke_share",
-    "The judge expects one end of an alert, so test_not_safe.py plays it.": "resume_by_link",
     "It only takes back a check that she has added.": "remove_geofence",
     "It only tells another device to stop sending.": "continue_walk",
     "It erases a walk, which tests/life_cycle tries in every state.": "remove_journey",

@@ -1,19 +1,22 @@
 """A text loses only what we have recognised as a code, a private link or our own words."""
 
 from random import Random
+from urllib.parse import quote
 
 import pytest
 
-from tests.evenings.family import Family
+from tests.evenings.family import Family, read_by
 from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
 
-# In these model-written forms, % is a digit, ^ a capital letter, and {} one of her codes.
+# In these model-written forms, % is a digit that her codes lack, and ^ a capital letter.
 PLACES = (
-    "38.%%%%%%, -77.%%%%%%", "38.{} -77.{}", "48,%%%% 2,%%%%", "38.%%%,-77.%%%", "38.%%, -77.%%",
-    "38°54'%%.%%\"N 77°02'%%.%%\"W", "N38 54.%%% W77 02.%%%", "geo:38.%%{},-77.%%%%;u=35",
-    "https://maps.example/?q=38.%%%%%%,-77.%%%%%%&z=17", "maps.example/{}/^^%%%%",
+    "38.%%%%%%, -77.%%%%%%", "38.%%%% -77.%%%%", "48,%%%% 2,%%%%", "38.%%%,-77.%%%",
+    "38.%%, -77.%%",
+    "38°54'%%.%%\"N 77°02'%%.%%\"W", "N38 54.%%% W77 02.%%%", "geo:38.%%1111,-77.%%%%;u=35",
+    "https://maps.example/?q=38.%%%%%%,-77.%%%%%%&z=17", "maps.example/%%%%/^^%%%%",
     "https://maps.example/place/the-dupont-circle-hotel-washington-dc-usa-1/@38.%%%%%,-77.%%%%%",
-    "https://map.example/share#^^^^^^^^^^^^^^^^^^^^^^^^", "87C4WX47+V7", "8FVC{}+22", "{}+6W Delhi",
+    "https://map.example/share#^^^^^^^^^^^^^^^^^^^^^^^^", "87C4WX47+V7", "8FVC%%%%+22",
+    "%%%%+6W Delhi",
     "5%%% Park Road", "inside 3%%%% Ventura Blvd, flat 2%%%", "Hauptstraße 12, 1%115 Berlin",
     "मकान ५६७८, दिल्ली ११००२१", "plate ^^%% ^^^", "van 7^^^%%%", "^^^-4%%%", "B-^^ 6%%%",
     'He keeps asking "Are you home alone tonight"', "he said “You have no choice now…”",
@@ -25,8 +28,7 @@ BARE = ("{}", "{}.", "{}?", "HOME {}", "{} I'm fine", "Ok, {}")
 
 def filled(form, chance):
     kinds = {"%": "2345678", "^": "BCDFGHKMPX"}
-    text = "".join(chance.choice(kinds.get(each, each)) for each in form)
-    return text.replace("{}", chance.choice((CANCEL_CODE, DURESS_CODE)))
+    return "".join(chance.choice(kinds.get(each, each)) for each in form)
 
 
 def last_words(family, person):
@@ -66,6 +68,15 @@ def shown(family, person, text):
         (f"code {CANCEL_CODE} 2 men here", "code **** 2 men here"),
         ("कोड ११११ है", "कोड **** है"),
         ("HOME 1357", "HOME ****"),
+        ("cancel 1357", "cancel ****"),
+        ("Code: 13/57", "Code: ****"),
+        ("door code 1357", "door code 1357"),
+        (f"its {','.join(CANCEL_CODE)}", "its ****"),
+        (f"its {CANCEL_CODE[:2]}/{CANCEL_CODE[2:]}", "its ****"),
+        (f"HOME+{CANCEL_CODE}", "HOME+****"),
+        (f"HOME {CANCEL_CODE} 2330", "HOME **** 2330"),
+        (f"{CANCEL_CODE} 07700 900123", "**** 07700 900123"),
+        (f"flat 3,{CANCEL_CODE}", "flat 3,****"),
         ("ring the bar on 020 7946 0999", "ring the bar on 020 7946 0999"),
     ],
 )
@@ -90,11 +101,76 @@ def test_neither_her_contacts_nor_her_positions_spend_her_comparisons(server):
 
 
 @pytest.mark.parametrize(("who", "free"), [("mum", 0), ("ana", 8)])
-@pytest.mark.parametrize("form", ["{}", "is it {}"])
+@pytest.mark.parametrize("form", ["{}", "is it {}", "38.{}"])
 def test_nobody_can_find_her_code_by_watching_what_is_removed(server, who, free, form):
     family = Family(server, code=True)
     family.sos()
     person = getattr(family, who)
     family.text(person, "at " + ", ".join(map(str, range(5000, 5000 + free))))
+    for n in range(3 * free):
+        family.text(person, f"38.{6000 + n}")
     guesses = (CANCEL_CODE, "5555", DURESS_CODE)
     assert len({"*" in shown(family, person, form.format(each)) for each in guesses}) == 1
+
+
+NEIGHBOURS = (
+    "HOME", "ok", "call me on", "flat", "van", "2330", "23:30", "07700 900123", "+447700900123",
+    "38.90722,-77.03687", "3", "12", "90210", "5/1/2027", "87C4WX47+V7",
+)  # fmt: skip
+SIGNS = (" ", " ", ",", ", ", ".", "-", "+", "/", ":", "#", "\n", " (", "!", "x")
+
+
+def write(family, way, text):
+    """Let her write through one of her three ways, and return what the page shows of it."""
+    if way == "note":
+        family.ana.rpc("set_walk_note", journey_id=family.ana.walks[-1], note=text)
+    elif way == "sos":
+        family.ana.rpc("raise_sos", message=text)
+    else:
+        family.text(family.ana, text)
+    page = family.page(family.bea)
+    return page["walk_note"] if way == "note" else page["messages"][-1]["text"]
+
+
+@pytest.mark.parametrize("way", ["sms", "sos", "note"])
+@pytest.mark.parametrize("seed", range(16))
+def test_either_code_is_found_among_other_numbers_signs_and_words(server, way, seed):
+    chance, family = Random(f"{way} {seed}"), Family(server, code=True)
+    family.ana.sets_out(locked=True, minutes=30)
+    family.sos()
+    code = (CANCEL_CODE, DURESS_CODE)[seed % 2]
+    pieces = chance.sample(NEIGHBOURS, chance.randint(1, 3)) + ["{0}"] * chance.randint(1, 2)
+    chance.shuffle(pieces)
+    form = pieces[0] + "".join(chance.choice(SIGNS) + each for each in pieces[1:])
+    assert write(family, way, form.format(code)) == form.format("****")
+    news = read_by("Mum", family.wait(1.2))
+    assert code not in news.replace("#", " ").split()
+    assert ("forced" in news) == (code == DURESS_CODE)
+
+
+@pytest.mark.parametrize("way", ["sms", "sos", "note"])
+def test_the_duress_code_warns_when_nothing_is_hidden_any_more(server, way):
+    family = Family(server, code=True)
+    family.ana.sets_out(locked=True, minutes=30)
+    family.sos()
+    family.text(family.ana, "at " + ", ".join(map(str, range(5000, 5008))))
+    write(family, way, f"it is {DURESS_CODE}")
+    assert "forced" in read_by("Mum", family.wait(0.2))
+
+
+@pytest.mark.parametrize("way", ["sms", "sos", "note"])
+def test_a_private_link_is_removed_in_any_form(family, way):
+    family.ana.sets_out(locked=True, minutes=30)
+    token = next(m.token for m in family.sos() if m.to == "Mum")
+    link = f"https://walk.example/alert#{token}"
+    for n, written in enumerate((
+        f"link:{token}",
+        f"https://mail.example/?url={quote(link, safe='')}&data=05",
+        f"https://mail.example/?u=https-3A__walk.example_alert-23{token}&d=Dw",
+        f"{link[:-35]} {link[-35:]}",
+        f"{token[:9]}\n{token[9:30]}\n{token[30:]}",
+    )):  # fmt: skip
+        text = write(family, way, f"see {written} he has a knife {n}")
+        assert text.endswith(f" he has a knife {n}")
+        assert token[10:30] not in text
+        assert token[-10:] not in text

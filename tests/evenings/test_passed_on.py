@@ -49,7 +49,7 @@ def close(family):
     ("who", "other", "text"),
     [
         ("mum", "Bea", "Flat tyre, I won't get there"),
-        ("bea", "Mum", "She just rang me screaming, call the police"),
+        ("bea", "Mum", "She just rang me screaming"),
         ("bea", "Mum", "Sorry I can't go, a man has her phone"),
     ],
 )

@@ -20,6 +20,11 @@ def test_a_silent_alert_stays_silent(family, by, is_closed):
     assert [m for m in news if m.to == "Ana"] == []
 
 
+def test_a_silent_press_takes_back_the_advice_to_call_at_once(family):
+    assert "Do NOT" not in read_by("Bea", family.sos())
+    assert "Do NOT call Ana" in read_by("Bea", family.sos(silent=True))
+
+
 def test_her_own_end_of_the_alert_ends_the_silence(family):
     family.sos(silent=True)
     family.ana.rpc("end_all_alerts")
@@ -30,11 +35,13 @@ def locate(family, how, alert_id):
     place = degrees(family.ana.place)
     if how == "retry":
         family.ana.rpc("raise_sos", alert_id=alert_id, **place)
+    elif how == "position without a time":
+        family.ana.rpc("record_alert_points", points=[place])
     else:
         family.ana.rpc("record_alert_points", points=[{"recorded_at": family.ana.clock(), **place}])
 
 
-@pytest.mark.parametrize("how", ["position", "retry"])
+@pytest.mark.parametrize("how", ["position", "position without a time", "retry"])
 @pytest.mark.parametrize("is_helped", [False, True])
 def test_the_first_position_is_told_once_and_is_no_new_call(family, how, is_helped):
     alert_id = family.ana.rpc("raise_sos", alert_id=family.evening.new_id())["alert_id"]

@@ -17,7 +17,9 @@ from tests.evenings.record import (
     Record,
 )
 
-_ACTS = ("pressed", "wrote", "ended", "said_home", "helped", "chatted", "closed", "declined")
+_ACTS = (
+    "pressed", "wrote", "ended", "said_home", "helped", "chatted", "closed", "declined", "objected",
+)  # fmt: skip
 _DURESS = {"duress", "duress_walk"}
 _REPEATS_S = [60 * minutes for minutes in (1, 3, 10, 20, 40, 60, 180, 300)]
 

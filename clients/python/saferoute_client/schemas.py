@@ -222,6 +222,7 @@ class ToldAlert(TypedDict):
     silent: bool
     advice: Literal["call", "read_first", "do_not_call"] | None
     has_new_words: bool
+    has_objection: bool
     battery_pct: float | None
     walk: Walk | None
     first_walk: FirstWalk | None

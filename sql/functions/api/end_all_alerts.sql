@@ -3,7 +3,10 @@ language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select case when e.ended is null then core.refuse_code(core.require_user()) else json_build_object('ended', e.ended) end
-from core.end_alerts(core.require_user(), null, code, 'resolved', said_at) as e (ended)
+from core.end_alerts(
+    core.require_user(), null, code, 'resolved',
+    core.our_time(core.require_user(), core.calling_device(core.require_user()), said_at)
+) as e (ended)
 $$;
 
 comment on function api.end_all_alerts(text, timestamptz) is

@@ -22,7 +22,7 @@ end)
 from core.is_cancelled_early(core.require_user(), alert_id, raised_at) as c (is_cancelled), core.raise_alert(
     alert_id, core.require_user(), journey_id, 'sos', lon, lat, message, silent, false, raised_at, left_out, null, accuracy_m,
     -- The countdown keeps the contacts from hearing of an SOS that is cancelled at once.
-    case when c.is_cancelled then 60 else countdown_s end, time_zone
+    case when c.is_cancelled then 60 else countdown_s end, time_zone, core.calling_device(core.require_user())
 ) as a (summary)
 $$;
 

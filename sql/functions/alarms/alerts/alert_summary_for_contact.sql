@@ -14,6 +14,10 @@ select json_build_object(
     'silent', a.is_silent,
     'advice', ops.contact_advice(a, p_contact_id),
     'has_new_words', (a.ended_by_role = 'contact' and a.notice_at > a.ended_at) is true,
+    'has_objection', a.ended_at is null and exists (
+        select from core.alert_recipients as r, core.objections(a.alert_id, r.answered_news) as b
+        where r.alert_id = a.alert_id and r.contact_id = p_contact_id and b.contact_id <> p_contact_id
+    ),
     'drill', a.is_drill,
     'raised_at', core.called_at(a),
     'received_at', a.raised_at,

@@ -12,7 +12,7 @@ begin
     if p_contact_id is null then
         perform core.fail('SR090', format('alert %s', p_alert_id));
     elsif p_event = 'not_safe' then
-        perform ops.resume_alert(p_alert_id, p_contact_id, p_means);
+        perform ops.resume_alert(p_alert_id, p_contact_id, p_means, false);
     elsif v_alert.state = 'lapsed' then
         null;
     elsif v_alert.ended_at is not null and v_alert.state <> p_event then

@@ -10,12 +10,12 @@ begin
         select from core.alert_events as e
         where
             e.alert_id = p_alert_id and e.at > core.first_sent_at()
-            and (e.event = 'not_safe' or e.event = 'declined' and e.content ->> 'contact_id' = p_contact_id::text)
+            and e.event = 'declined' and e.content ->> 'contact_id' = p_contact_id::text
     );
 end
 $$;
 
 comment on function core.is_overtaken_answer(uuid, uuid) is
-'Returns whether a contact''s answer may repeat one from before the newest bad news, before somebody said that she is '
-'not safe, or before this contact said that they cannot help.';
+'Returns whether a contact''s answer may repeat one from before the newest bad news, or from before this contact '
+'said that they cannot help.';
 grant execute on function core.is_overtaken_answer(uuid, uuid) to saferoute_api, saferoute_tasks;

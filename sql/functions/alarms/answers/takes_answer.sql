@@ -6,7 +6,7 @@ begin
     if core.is_overtaken_answer(p_alert.alert_id, p_contact_id) then
         perform core.note_overtaken();
     -- Whoever can answer an alert knows at least its first news.
-    elsif greatest(coalesce(p_news, core.news_sent_to(p_alert.alert_id, p_contact_id)), 1) >= p_alert.news then
+    elsif greatest(coalesce(p_news, core.news_known_to(p_alert.alert_id, p_contact_id)), 1) >= p_alert.news then
         return true;
     end if;
     perform core.apply_alert_event(p_alert, 'outdated', 'contact', jsonb_build_object('contact_id', p_contact_id));

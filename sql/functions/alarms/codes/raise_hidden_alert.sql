@@ -15,7 +15,6 @@ begin
     into v_call.alert_id, v_call.user_id, v_call.journey_id, v_call.cause, v_call.is_silent, v_call.is_drill, v_call.raised_at;
     select r.* into v_read from core.checked_sos_call(v_call, null, null, '{}') as r;
     perform core.open_alert(v_read.call, 'duress_code', v_read.position_from, '{}');
-    perform core.share_newest_position(p_user_id);
 end
 $$;
 

@@ -14,6 +14,7 @@ begin
     if v_told.contact_id is not null then
         perform core.fail('SR090', format('alert %s', p_alert_id));
     end if;
+    p_said_at := core.our_time(p_user_id, core.calling_device(p_user_id), p_said_at);
     v_alert := core.lock_alert(v_told.alert_id);
     v_event := case
         when v_alert.ended_at is null or core.alert_stage(v_alert) = 'closed' and not v_alert.is_duress
@@ -25,8 +26,6 @@ begin
             return core.refuse_code(p_user_id);
         elsif v_code = 'duress' and not v_alert.is_duress then
             perform core.raise_hidden_alert(p_user_id, null);
-            -- The warning links to the hidden alert, whose page needs her words.
-            perform core.copy_alert_messages(v_alert.alert_id, h.alert_id) from core.open_duress_alerts(p_user_id) as h;
         end if;
         perform core.apply_alert_event(v_alert, v_event, 'walker');
         perform core.enqueue_task('alarm', 'escalate', '[]');

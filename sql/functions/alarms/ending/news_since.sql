@@ -28,6 +28,7 @@ begin
                 when e.event = 'replied' then e.content ->> 'by' = 'walker'
                     -- The all-clear may be this very text, if it was found late.
                     and (e.content ->> 'pressed_at')::timestamptz is distinct from p_said_at
+                when e.event = 'not_safe' then e.content ? 'news'
                 else e.event in ('duress', 'called_while_hidden', 'reopened')
             end
     );

@@ -20,7 +20,7 @@ select
     count(*) filter (where f.has_failed and d.news = p_alert.news and not f.is_notice),
     count(*) filter (where f.has_failed and f.is_notice),
     max(d.next_attempt_at) filter (where f.has_failed),
-    -- Good news does not make anybody look for words that came after it.
+    -- These are the messages that quote new words (core.quoted_words). An all-clear leaves out those after the end.
     max(least(d.queued_at, case d.kind when 'resolved' then p_alert.ended_at end))
         filter (where f.has_left and d.kind not in ('acknowledged', 'reminder', 'call_cancelled')),
     max(coalesce(d.sent_at, d.queued_at)) filter (where f.has_left)

@@ -49,6 +49,10 @@ begin
         is_silent = a.is_silent or p_call.is_silent,
         last_called_at = greatest(a.last_called_at, core.called_at(a), case when v_is_call then core.called_at(p_call) end)
     where a.alert_id = p_alert.alert_id;
+    -- Her contacts have just been told to ring her, so this news must not wait for its minute.
+    if p_call.is_silent and not p_alert.is_silent and p_alert.state <> 'countdown' then
+        perform core.schedule_review(p_alert.alert_id, clock_timestamp());
+    end if;
     return core.apply_alert_event(
         p_alert, case when v_is_call then 'called' else 'alarm' end || case when v_is_running then '_again' else '' end,
         case when v_is_call then 'walker' else 'watch' end,

@@ -7,19 +7,28 @@ as $$
 declare
     v_alert core.alerts;
     v_held_id uuid;
+    v_earlier core.alerts[];
+    v_before core.alerts;
 begin
     p_call.due_at := greatest(p_call.due_at, p_call.raised_at + make_interval(secs => coalesce(
         (select s.countdown_s from core.alert_settings as s where s.user_id = p_call.user_id and p_event = 'called'), 0
     )));
     p_call.kept_facts := core.alert_facts(p_call.user_id, p_call.journey_id);
-    -- A later alert takes the place of one that a contact has closed, and so keeps the contacts that it holds.
-    select a.alert_id into v_held_id from core.alerts as a
-    where a.user_id = p_call.user_id and a.holds_contacts and core.alert_stage(a) = 'closed'
-        and not p_call.is_drill and (not a.is_duress or p_event = 'duress_code')
-    order by a.ended_at desc
-    limit 1;
-    p_call.holds_contacts := found;
-    p_call.shown_holds_contacts := found;
+    v_earlier := core.earlier_alerts(p_call, p_event = 'duress_code');
+    foreach v_before in array v_earlier loop
+        -- An alert that has ended has no kept_facts, but the watch of its walk still has the notes.
+        p_call.kept_facts := core.with_walk_notes(
+            p_call.kept_facts, coalesce(v_before.kept_facts, core.alert_facts(p_call.user_id, v_before.journey_id)) -> 'notes'
+        );
+        -- A further call does not say that she has stopped hiding, and its device may know nothing of the silent one.
+        p_call.is_silent := p_call.is_silent
+            or v_before.is_silent and core.is_unsettled(v_before.ended_at, v_before.provisional_until);
+        if v_before.holds_contacts and core.alert_stage(v_before) = 'closed' then
+            v_held_id := v_before.alert_id;
+        end if;
+    end loop;
+    p_call.holds_contacts := v_held_id is not null;
+    p_call.shown_holds_contacts := v_held_id is not null;
     for v_attempt in 1..2 loop
         begin
             v_alert := core.apply_alert_event(
@@ -55,10 +64,22 @@ begin
     where c.user_id = v_alert.user_id and (v_held_id is null or p_event <> 'duress_code' and not exists (
         select from core.alert_recipients as k where k.alert_id = v_held_id and k.contact_id = c.contact_id
     ));
+    perform core.copy_alert_messages(b.alert_id, v_alert.alert_id) from unnest(v_earlier) as b;
+    -- A new alert with a position of its own needs no other, and an SOS must not wait for the search.
+    if p_position_from is distinct from 'app' then
+        perform core.share_newest_position(p_call.user_id);
+    end if;
+    -- A person has one emergency. A hidden alert leaves the closed one alone, because the change would give it away.
+    if not p_call.is_drill and p_event <> 'duress_code' then
+        perform core.apply_alert_event(a, 'superseded', 'time') from core.alerts as a
+        where a.user_id = p_call.user_id and core.alert_stage(a) = 'closed';
+    end if;
     return v_alert;
 end
 $$;
 
 comment on function core.open_alert(core.alerts, text, text, text[]) is
-'Creates an alert with its recipients, and returns it. p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
+'Creates an alert with its recipients, and returns it. No other function does so. The alert takes over the words, '
+'notes, silence, position and held contacts of core.earlier_alerts, and makes the end of a closed one final. '
+'p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
 grant execute on function core.open_alert(core.alerts, text, text, text[]) to saferoute_api, saferoute_tasks;

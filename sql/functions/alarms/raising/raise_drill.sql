@@ -22,7 +22,8 @@ begin
         perform core.fail('SR046', 'You can raise at most three drills a day.');
     end if;
     return core.raise_alert(
-        p_alert_id, p_user_id, p_journey_id, 'sos', p_lon, p_lat, p_message, false, true, p_pressed_at, p_left_out, p_time_zone => p_time_zone
+        p_alert_id, p_user_id, p_journey_id, 'sos', p_lon, p_lat, p_message, false, true, p_pressed_at, p_left_out, p_time_zone => p_time_zone,
+        p_device_id => core.calling_device(p_user_id)
     );
 end
 $$;

@@ -14,7 +14,7 @@ declare
 begin
     -- A key without a meaning has no event, and after a null, AND would still make the call.
     if p_event is not distinct from 'not_safe'
-        and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means)
+        and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means, p_text is not null)
     then
         v_result := 'resumed';
     end if;
@@ -55,7 +55,7 @@ begin
         end);
     elsif p_text is not null then
         -- A key belongs to one message. A text covers what was sent, but an all-clear must not have crossed bad news.
-        p_question.news := core.news_sent_to(v_alert.alert_id, p_question.contact_id, case p_event
+        p_question.news := core.news_known_to(v_alert.alert_id, p_question.contact_id, case p_event
             when 'close' then coalesce(p_at, clock_timestamp()) - core.reply_delay() else p_at
         end);
     end if;
@@ -80,8 +80,10 @@ begin
             v_result := 'not_understood';
     end case;
 
-    perform core.append_alert_event(v_alert.alert_id, 'not_safe', p_question.delivery_id, v_content)
-    where p_event = 'doubt';
+    if p_event = 'doubt' then
+        perform core.apply_alert_event(v_alert, 'worried', 'contact', v_content);
+        perform core.enqueue_task('alarm', 'escalate', '[]');
+    end if;
     if v_result in ('declined', 'closed') then
         perform core.enqueue_task('alarm', 'escalate', '[]');
     elsif v_result in ('needs_link', 'not_understood') and p_text is not null then

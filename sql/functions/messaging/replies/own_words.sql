@@ -3,11 +3,6 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- This is one of our links, even if it is cut short, or a whole token. A map's link may have long words too.
-    -- A link that a mail gateway has percent-encoded still opens.
-    v_private_link constant text := '(https?://\S*)?(/|%(25)*2[Ff])(alert|check-in|watch|contact|safety)'
-        '((\?|%(25)*3[Ff])home)?(#|%(25)*23)[\w-]{20,}'
-        '|(https?://\S*#|(?<![^\s("“#]))[\w-]{43}(?![\w-])';
     v_quotation text;
     v_start integer;
     v_notice_at integer;
@@ -27,7 +22,7 @@ begin
         p_text := left(p_text, v_start - 1) || regexp_replace(substr(p_text, v_notice_at), '^[^.\u0964\n]*.?', '…');
     end loop;
 
-    return btrim(core.without_our_texts(regexp_replace(p_text, v_private_link, '…', 'g')), e' \t\r\n');
+    return btrim(core.without_our_texts(core.without_links(p_text)), e' \t\r\n');
 end
 $$;
 

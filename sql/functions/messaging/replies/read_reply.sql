@@ -8,8 +8,9 @@ declare
 begin
     v_reply.words := coalesce(core.own_words(p_text), '');
     v_reply.key := core.reply_key(v_reply.words);
-    select c.codes, c.is_bare into v_reply.codes, v_reply.has_bare_code from core.possible_codes(v_reply.words) as c;
-    v_reply.masked := core.masked(v_reply.words, v_reply.codes);
+    v_reply.codes := core.possible_codes(v_reply.words);
+    v_reply.has_bare_code := core.has_bare_code(v_reply.words, v_reply.codes);
+    v_reply.masked := core.masked(v_reply.words, array(select n from unnest(v_reply.codes) as n where not n.is_part));
     v_reply.readings := array(
         select core.read_words(w.words, s.sender, s.from_name, w.is_masked)
         from (
@@ -26,5 +27,5 @@ $$;
 comment on function core.read_reply(text, text, text, timestamptz) is
 'Reads a text from a number or chat, in time that grows with its length. Call it before any walker is locked, because '
 'her SOS would wait for it. Returns the sender''s own words, their core.reply_key, their core.possible_codes, the '
-'words with all of those masked, and a reading of both for each role that the sender has.';
+'words with the free-standing ones masked, and a reading of both for each role that the sender has.';
 grant execute on function core.read_reply(text, text, text, timestamptz) to saferoute_tasks;

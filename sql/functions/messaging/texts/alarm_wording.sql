@@ -8,6 +8,7 @@ declare
     v_known constant integer := nullif(p_delivery.first_news - 1, 0);
     v_texts text[];
     v_is_reopened boolean;
+    v_is_objected boolean;
     v_template text;
     v_at timestamptz;
 begin
@@ -17,12 +18,14 @@ begin
         from core.alert_events as e
         where e.alert_id = p_alert.alert_id and e.event in ('replied', 'reopened')
             and (e.content ->> 'news')::integer > v_known;
+        v_is_objected := exists (select from core.objections(p_alert.alert_id, v_known));
     end if;
     v_template := case
         when p_delivery.kind not in ('alert', 'updated') then p_delivery.kind
         -- A message leads with the gravest news that its channel has not carried yet.
         when v_known < p_alert.call_news then 'called_again'
         when v_is_reopened then 'reopened'
+        when v_is_objected then 'not_found'
         when v_known + cardinality(v_texts) = p_alert.news then 'wrote'
         when v_known < p_alert.news then 'alert_' || coalesce(p_alert.concern, p_alert.cause)
         when p_delivery.kind = 'updated' and core.located_at(p_alert.alert_id) is not null then 'located'
@@ -30,17 +33,10 @@ begin
         when v_known is not null and p_told_tier > p_alert.tier_offset
             then case p_alert.cause when 'sos' then 'escalated' else 'escalated_concern' end
         when p_alert.headline = 'called_again' and p_alert.cause = 'sos' then p_alert.headline
-        when p_alert.headline in ('no_news', 'helper_left', 'reopened')
+        when p_alert.headline in ('no_news', 'helper_left', 'not_found', 'reopened')
             and (v_known is not null or p_delivery.channel = 'voice') then p_alert.headline
         else 'alert_' || p_alert.cause
     end;
-    if v_template = 'no_news' then
-        select case max(e.number) filter (where e.event = 'not_safe') when max(e.number) then 'not_found'
-            else v_template
-        end into v_template
-        from core.alert_events as e
-        where e.alert_id = p_alert.alert_id and e.event in ('acknowledged', 'not_safe');
-    end if;
 
     -- A statement locks every table that it names. The conditions are nested so that an SOS waits for neither table.
     if v_template = 'alert_deviation' then

@@ -19,7 +19,7 @@ begin
     if p_alert.ended_at is not null and not (v_tells_words or p_has_other_alarm) and v_advice <> 'do_not_call' then
         v_advice := null;
     end if;
-    if p_delivery.channel <> 'voice' and (v_tells_words or v_is_alarm) then
+    if p_delivery.channel <> 'voice' and (v_tells_words or v_is_alarm or p_alert.ended_by_role = 'contact') then
         v_quotes := core.quoted_words(p_alert, p_delivery, p_told_until);
     end if;
     v_sentence := core.advice_sentence(v_advice, p_delivery.channel, v_quotes @> '[{"is_walker": true}]');

@@ -6,6 +6,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_tells_words constant boolean := core.tells_words(p_delivery.kind);
+    v_tells_end constant boolean := p_alert.ended_at is not null and not v_tells_words;
 begin
     return (
         with written as (
@@ -21,6 +22,7 @@ begin
             from core.alert_events as e
             cross join jsonb_to_record(e.content) as c (contact_id uuid, message text, text text)
             where e.alert_id = p_alert.alert_id and case
+                when v_tells_end and e.at > p_alert.ended_at then false
                 when c.contact_id is not null then e.content ? 'is_news' and c.contact_id <> p_delivery.contact_id
                 when v_tells_words then e.content ? 'is_news' and e.at > p_alert.ended_at
                 else c.message is not null
@@ -39,8 +41,9 @@ begin
         ) order by n.contact_id nulls first, n.number)
         from (
             select w.* from written as w
-            where w.is_new or (v_tells_words or w.contact_id is null)
-                and not exists (select from written as o where o.is_new and (v_tells_words or o.contact_id is null))
+            where w.is_new or not v_tells_end and (v_tells_words or w.contact_id is null)
+                -- Words that the contact has had must not take the room of new ones.
+                and not exists (select from written as o where o.is_new)
             -- "Hurry" and "thanks" must not crowd out the text that says what has happened.
             order by w.contact_id is null desc, length(w.words) desc, w.number desc
             limit 4
@@ -51,6 +54,7 @@ $$;
 
 comment on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) is
 'Returns up to four texts that a claimed delivery passes on, with their authors, or null. The walker''s come first. '
-'They are the news that the channel has not carried, which for contacts'' words is that since p_told_until. If she has '
-'written nothing new, an alarm repeats her earlier words.';
+'They are the news that the channel has not carried, which for contacts'' words is that since p_told_until. If there '
+'is nothing new, an alarm repeats her earlier words. A contact''s all-clear quotes only what was written before '
+'it.';
 grant execute on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) to saferoute_tasks;

@@ -1,5 +1,6 @@
 create or replace function core.follow_clock(
-    p_user_id uuid, p_source_id uuid, p_newest_at timestamptz, p_now timestamptz, p_queued tstzrange
+    p_user_id uuid, p_source_id uuid, p_newest_at timestamptz, p_now timestamptz, p_queued tstzrange,
+    p_device_id uuid default null
 ) returns interval
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -15,7 +16,12 @@ declare
     v_steady_for interval;
 begin
     select c.* into v_clock from core.phone_clocks as c where c.source_id = p_source_id;
-    v_clock.correction := core.clock_correction(v_clock.correction, p_newest_at, p_now);
+    if not found and p_source_id = p_device_id then
+        v_clock := core.known_clock(p_user_id, p_device_id, p_now);
+    elsif v_clock.device_id <> p_device_id then
+        v_clock := null; -- Another phone has taken over the walk.
+    end if;
+    v_clock.correction := core.clock_correction(v_clock, p_newest_at, p_now);
     -- Never wait for another upload of this phone, because two groups of uploads could deadlock.
     if not pg_try_advisory_xact_lock(hashtextextended('saferoute clock of ' || p_source_id, 0)) then
         return v_clock.correction;
@@ -42,18 +48,23 @@ begin
         v_clock.steady_since := p_now;
     end if;
 
-    insert into core.phone_clocks (source_id, user_id, correction, lag, steady_since, uploads, heard_at)
-    values (p_source_id, p_user_id, v_clock.correction, v_clock.lag, v_clock.steady_since, v_clock.uploads, p_now)
+    insert into core.phone_clocks (
+        source_id, user_id, correction, lag, steady_since, uploads, heard_at, device_id, newest_at
+    ) values (
+        p_source_id, p_user_id, v_clock.correction, v_clock.lag, v_clock.steady_since, v_clock.uploads, p_now,
+        p_device_id, p_newest_at + v_clock.correction
+    )
     on conflict (source_id) do update set
         correction = excluded.correction, lag = excluded.lag, steady_since = excluded.steady_since,
-        uploads = excluded.uploads, heard_at = excluded.heard_at;
+        uploads = excluded.uploads, heard_at = excluded.heard_at, device_id = excluded.device_id,
+        newest_at = excluded.newest_at;
     return v_clock.correction;
 end
 $$;
 
-comment on function core.follow_clock(uuid, uuid, timestamptz, timestamptz, tstzrange) is
+comment on function core.follow_clock(uuid, uuid, timestamptz, timestamptz, tstzrange, uuid) is
 'Notes an upload of a phone whose clock is in doubt, and returns what must be added to its times. A lag between the '
 'uploads'' newest times and their arrival that stays the same is the clock''s error, in either direction. A punctual '
-'upload ends the doubt. p_queued is that of core.is_clock_in_doubt.';
-grant execute on function core.follow_clock(uuid, uuid, timestamptz, timestamptz, tstzrange)
+'upload ends the doubt. p_queued is that of core.is_clock_in_doubt. p_device_id is null in a group of uploads.';
+grant execute on function core.follow_clock(uuid, uuid, timestamptz, timestamptz, tstzrange, uuid)
 to saferoute_api, saferoute_ingest;

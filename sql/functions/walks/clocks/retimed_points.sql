@@ -1,5 +1,5 @@
 create or replace function core.retimed_points(
-    p_user_id uuid, p_source_id uuid, p_points json, p_now timestamptz, p_queued tstzrange
+    p_user_id uuid, p_source_id uuid, p_device_id uuid, p_points json, p_now timestamptz, p_queued tstzrange
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -21,18 +21,26 @@ begin
         v_readable := (core.readable_points(p_points)).readable;
         select max(p.recorded_at) into v_newest_at from core.read_points(v_readable) as p;
     end;
+    -- A punctual call for help has shown that this clock is right.
+    if exists (
+        select from core.phone_clocks as c inner join core.alerts as a on c.user_id = a.user_id
+        where c.user_id = p_user_id and c.device_id = p_device_id and c.is_proven
+            and a.ended_at is null and a.raised_at <= c.heard_at
+    ) then
+        p_queued := '(,)';
+    end if;
     if v_newest_at is null or not (v_is_followed or core.is_clock_in_doubt(v_newest_at, p_now, p_queued)) then
         return p_points;
     end if;
-    v_correction := core.follow_clock(p_user_id, p_source_id, v_newest_at, p_now, p_queued);
+    v_correction := core.follow_clock(p_user_id, p_source_id, v_newest_at, p_now, p_queued, p_device_id);
     return case when v_correction = '0' then p_points
         else core.moved_points(p_points, v_readable, '(,)', v_correction)
     end;
 end
 $$;
 
-comment on function core.retimed_points(uuid, uuid, json, timestamptz, tstzrange) is
+comment on function core.retimed_points(uuid, uuid, uuid, json, timestamptz, tstzrange) is
 'Returns a batch of points with the times that our clock would have given them, as far as core.follow_clock knows. '
-'p_source_id is that of core.phone_clocks, and p_queued that of core.is_clock_in_doubt.';
-grant execute on function core.retimed_points(uuid, uuid, json, timestamptz, tstzrange)
+'The ids are those of core.phone_clocks, and p_queued that of core.is_clock_in_doubt.';
+grant execute on function core.retimed_points(uuid, uuid, uuid, json, timestamptz, tstzrange)
 to saferoute_api, saferoute_ingest;

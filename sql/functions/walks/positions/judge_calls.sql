@@ -61,12 +61,15 @@ begin
             offset 0
         ) as l on true
         left join lateral (
-            select i.correction, i.heard_at from core.phone_clocks as i where i.source_id = c.journey_id offset 0
+            select i.correction, i.uploads, i.heard_at from core.phone_clocks as i
+            where i.source_id = c.journey_id
+            offset 0
         ) as k on true
         cross join lateral core.read_points(c.points) as p
         -- core.record_points adds the positions of a walker with an open alert to that alert.
         where not exists (select from core.alerts as a where a.user_id = c.user_id and a.ended_at is null offset 0)
-            and coalesce(k.correction, '0') = '0'
+            -- It also knows the device, to which the correction that the next upload may bring must belong.
+            and coalesce(k.correction = '0' and k.uploads < 2, true)
         order by c.journey_id, p.recorded_at
     loop
         if v_row.journey_id is distinct from v_journey_id then

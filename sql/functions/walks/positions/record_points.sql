@@ -26,7 +26,8 @@ declare
 begin
     v_points := core.count_points(p_points);
     p_points := core.retimed_points(
-        p_user_id, p_journey_id, p_points, p_now, core.queued_in_walk(v_journey.created_at, v_journey.points_until)
+        p_user_id, p_journey_id, core.calling_device(p_user_id), p_points, p_now,
+        core.queued_in_walk(v_journey.created_at, v_journey.points_until)
     );
     v_readable := p_points;
     v_storable := p_points;

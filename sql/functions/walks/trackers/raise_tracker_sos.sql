@@ -12,8 +12,6 @@ declare
     v_alert_id uuid := md5(p_digest || timestamptz_send(p_sent_at) || convert_to(
         case when p_pressed_at is null then coalesce(p_point ->> 'battery_pct', '') else '' end, 'UTF8'
     ))::uuid;
-    v_correction interval;
-    v_position_at timestamptz := p_point ->> 'recorded_at';
     v_alert json;
 begin
     select t.* into v_tracker from core.trackers as t where t.digest = p_digest;
@@ -21,14 +19,12 @@ begin
         return null;
     end if;
     select j.journey_id into v_journey_id from core.tracked_journey(v_tracker.user_id) as j;
-    select c.correction into v_correction from core.phone_clocks as c where c.source_id = v_tracker.tracker_id;
-    p_pressed_at := p_pressed_at + core.clock_correction(v_correction, p_pressed_at, now());
-    v_position_at := v_position_at + core.clock_correction(v_correction, v_position_at, now());
     loop
         v_alert := core.raise_alert(
             v_alert_id, v_tracker.user_id, v_journey_id, 'sos', (p_point ->> 'lon')::float8, (p_point ->> 'lat')::float8,
             null, null, false, p_pressed_at,
-            p_position_at => v_position_at, p_accuracy_m => (p_point ->> 'accuracy_m')::real
+            p_position_at => (p_point ->> 'recorded_at')::timestamptz, p_accuracy_m => (p_point ->> 'accuracy_m')::real,
+            p_device_id => v_tracker.tracker_id
         );
         -- If the alert with this id had already ended when the button was pressed, this is a new SOS, so derive a new
         -- id and try again. This can happen with an app that does not queue its messages (p_pressed_at is null). It

@@ -52,7 +52,7 @@ begin
                     not core.is_punctual((r.points -> -1 ->> 'recorded_at')::timestamptz, now())
                     or exists (select from core.phone_clocks as k where k.source_id = t.tracker_id offset 0)
                 ) then core.retimed_points(
-                    t.user_id, t.tracker_id, r.points, now(),
+                    t.user_id, t.tracker_id, t.tracker_id, r.points, now(),
                     case when j.journey_id is not null then tstzrange(j.started_at, null) end
                 )
                 else r.points

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_watch core.watches := core.own_watch(p_user_id, p_journey_id);
-    v_note constant text := nullif(btrim(p_note, e' \t\r\n'), '');
+    v_note text := nullif(btrim(p_note, e' \t\r\n'), '');
     -- Once something is wrong, somebody else may hold the phone. The sweep may not have noticed it yet.
     v_is_kept constant boolean := core.walk_was_late(v_watch) or ((core.next_concern(v_watch)).due_at <= p_now) is true
         or core.shows_open_alert(p_user_id, null);
@@ -12,6 +12,7 @@ begin
     if length(v_note) > 200 then
         perform core.fail('SR018', format('note must have at most 200 characters, not %s.', length(v_note)));
     end if;
+    v_note := core.filtered_text(p_user_id, v_note);
     if v_note is not distinct from v_watch.note then
         return core.watch_summary(v_watch);
     end if;

@@ -36,9 +36,6 @@ begin
     );
     perform core.append_alert_event((core.alert_of_watch(v_watch)).alert_id, 'replied', null, jsonb_build_object('message', r.content -> 'text', 'pressed_at', r.at, 'is_kept', true))
     from unnest(v_replies) as r;
-    -- A contact may have closed her SOS by mistake, so its words still hold.
-    perform core.copy_alert_messages(c.alert_id, (core.alert_of_watch(v_watch)).alert_id)
-    from core.closed_by_contacts(v_watch) as c (alert_id);
     return json_build_object('journey_id', v_watch.journey_id, 'alert_id', v_watch.alert_id);
 end
 $$;

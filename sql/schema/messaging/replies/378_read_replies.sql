@@ -1,9 +1,6 @@
 -- A text is read before its walkers are locked (core.read_reply), and is then passed on as these values.
 do $$
 begin
-    if to_regtype('core.possible_code') is null then
-        create type core.possible_code as (span int4range, digits text);
-    end if;
     if to_regtype('core.reading') is null then
         create type core.reading as (
             sender text, from_name text, is_masked boolean, meaning text, meaning_without_code text, is_named boolean,
@@ -18,7 +15,6 @@ begin
     end if;
 end
 $$;
-comment on type core.possible_code is 'A number of four to eight digits in a text, and the characters that it takes.';
 comment on type core.reading is
 'What a text means if it comes from a walker, or from a contact (sender) of the walker from_name. See core.read_words.';
 comment on type core.reply is 'Everything that can be known from a text alone. See core.read_reply.';

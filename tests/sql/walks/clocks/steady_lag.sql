@@ -76,8 +76,8 @@ select pg_temp.send(n / 60.0 - 60, n * 1.15 / 60, n * 1.4) from generate_series(
 select is(pg_temp.newest(), -58.0, 'so does a dense queue over a slow link');
 
 -- The rest happens now, after two uploads that were an hour late.
-create function pg_temp.was_late(p_source_id uuid) returns void language sql as $$
-select core.follow_clock(tests.walker(), p_source_id, a.at - interval '1 hour', a.at, null)
+create function pg_temp.was_late(p_source_id uuid, p_device_id uuid) returns void language sql as $$
+select core.follow_clock(tests.walker(), p_source_id, a.at - interval '1 hour', a.at, null, p_device_id)
 from generate_series(now() - interval '1 minute', now() - interval '30 seconds', '30 seconds') as a (at)
 $$;
 create function pg_temp.late(p_lon float8) returns json language sql as $$
@@ -90,18 +90,18 @@ select
     api.add_tracker(tests.id(2), 'Phone');
 reset role;
 
-select pg_temp.was_late(tests.id(1));
 select core.record_points_together(
     array[tests.walker()], json_build_array(json_build_object('journey_id', tests.id(1), 'points', pg_temp.late(-77.03)))
 );
-select is(correction, interval '1 hour', 'uploads in a group reveal the clock too')
+select is(lag, interval '1 hour', 'uploads in a group put the clock in doubt too')
 from core.phone_clocks
 where source_id = tests.id(1);
+update core.phone_clocks set uploads = 2;
 select is(core.record_points_together(
     array[tests.walker()], json_build_array(json_build_object('journey_id', tests.id(1), 'points', pg_temp.late(-77.0301)))
-), '{NULL}', 'they are then left to the ordinary path, which corrects them');
+), '{NULL}', 'they are then left to the ordinary path, which knows the device and corrects them');
 
-select pg_temp.was_late(tests.id(2));
+select pg_temp.was_late(tests.id(2), tests.id(2));
 select is((r.calls[1] #>> '{points,0,recorded_at}')::timestamptz, now(), 'a tracker''s position reaches the walk')
 from core.trackers as t, core.route_reports(array[t.digest], '{osmand}', '{f}', json_build_array(pg_temp.late(-77.03))) as r;
 select tasks.raise_tracker_sos(digest, now() - interval '1 hour', now() - interval '1 hour', pg_temp.late(-77.031) -> 0)
@@ -111,6 +111,6 @@ from core.alerts
 where ended_at is null;
 
 update core.alerts set position_at = now() - interval '1 minute';
-select pg_temp.was_late(tests.walker());
+select pg_temp.was_late(core.calling_device(tests.walker()), core.calling_device(tests.walker()));
 select core.record_alert_points(tests.walker(), pg_temp.late(-77.032));
 select is(array_agg(st_x(geom)), '{-77.032}', 'an alert follows a phone without a walk') from core.alert_positions;

@@ -18,4 +18,4 @@ comment on function core.matches_in(text, text) is
 'Returns the matches of a pattern without capturing groups, each with its place and the text before it. The last row '
 'has the rest of the text and an empty match. A loop over regexp_instr would convert the whole text for each match. '
 'The function sets no search_path, so that PostgreSQL can inline it.';
-grant execute on function core.matches_in(text, text) to saferoute_tasks;
+grant execute on function core.matches_in(text, text) to saferoute_api, saferoute_tasks;

@@ -18,4 +18,4 @@ $$;
 
 comment on function core.masked(text, core.possible_code[]) is
 'Returns a text with **** in place of each of these codes. A group of digits is masked once, as a whole.';
-grant execute on function core.masked(text, core.possible_code[]) to saferoute_tasks;
+grant execute on function core.masked(text, core.possible_code[]) to saferoute_api, saferoute_tasks;

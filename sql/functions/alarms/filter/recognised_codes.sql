@@ -1,0 +1,69 @@
+create or replace function ops.recognised_codes(p_user_id uuid, p_numbers core.possible_code[])
+returns core.possible_code[]
+language plpgsql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- Each comparison holds her lock for up to 10 ms.
+    c_per_text constant integer := 12;
+    c_daily_numbers constant integer := 8;
+    -- The parts of positions and phone numbers are counted apart, so that they do not use up the others' limit.
+    c_daily_parts constant integer := 24;
+    v_settings core.alert_settings;
+    v_number record;
+    v_digest bytea;
+    v_is_duress boolean := false;
+    v_codes text[] := '{}';
+begin
+    -- The rollback of a dry run would undo the count.
+    if p_numbers = '{}' or core.is_dry_run() then
+        return '{}';
+    end if;
+    select s.* into v_settings from core.alert_settings as s where s.user_id = p_user_id and s.code_salt is not null;
+    if not found then
+        return '{}';
+    end if;
+    if v_settings.compared_on is distinct from now()::date then
+        v_settings.compared_numbers := 0;
+        v_settings.compared_parts := 0;
+    end if;
+    for v_number in
+        select n.digits, bool_and(n.is_part) as is_part
+        from unnest(p_numbers) with ordinality as n
+        group by n.digits
+        order by bool_and(n.is_part), min(n.ordinality)
+        limit c_per_text
+    loop
+        v_digest := core.alert_code_digest(v_settings.code_salt, v_number.digits);
+        v_is_duress := v_is_duress or v_digest in (v_settings.duress_code_digest, v_settings.kept_duress_digest);
+        continue when case
+            when v_number.is_part then v_settings.compared_parts >= c_daily_parts
+            else v_settings.compared_numbers >= c_daily_numbers
+        end;
+        if v_digest in (
+            v_settings.cancel_code_digest, v_settings.duress_code_digest,
+            v_settings.kept_cancel_digest, v_settings.kept_duress_digest
+        ) then
+            v_codes := v_codes || v_number.digits;
+        elsif v_number.is_part then
+            v_settings.compared_parts := v_settings.compared_parts + 1;
+        else
+            v_settings.compared_numbers := v_settings.compared_numbers + 1;
+        end if;
+    end loop;
+    update core.alert_settings as s set
+        compared_numbers = v_settings.compared_numbers, compared_parts = v_settings.compared_parts,
+        compared_on = now()::date
+    where s.user_id = p_user_id;
+    if v_is_duress then
+        perform core.raise_hidden_alert(p_user_id, null);
+    end if;
+    return array(select n from unnest(p_numbers) as n where n.digits = any(v_codes));
+end
+$$;
+
+comment on function ops.recognised_codes(uuid, core.possible_code[]) is
+'Returns those numbers in a locked walker''s text that are her codes. Once too many numbers of a day were none, it '
+'returns no more, so that whoever holds her phone cannot find a code by watching what is hidden. The duress code opens '
+'a hidden alert even then. It is SECURITY DEFINER because replies run as a role that may not check codes.';
+grant execute on function ops.recognised_codes(uuid, core.possible_code[]) to saferoute_api, saferoute_tasks;

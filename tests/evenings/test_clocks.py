@@ -1,0 +1,110 @@
+"""A device's clock is corrected in the same way for its positions and its calls for help."""
+
+import json
+
+import pytest
+
+from tests.evenings.evening import degrees
+
+_SOS = "select alert from tasks.raise_tracker_sos(%s, %s, %s, %s)"
+_REPORT = "select calls from core.store_reports(array[%s::bytea], '{osmand}', '{f}', %s)"
+
+
+class Device:
+    """An app with or without a walk, or a tracker, whose clock is `error` seconds ahead."""
+
+    def __init__(self, family, kind, error=0, name="phone", walk=None):
+        self.family, self.server, self.kind, self.error = family, family.server, kind, error
+        self.name, self.walk = name, walk
+        if kind == "walk" and not walk:
+            self.walk = family.evening.new_id()
+            start = {f"from_{axis}": value for axis, value in degrees(0j).items()}
+            family.ana.rpc("start_journey", journey_id=self.walk, **start)
+
+    def time(self, age=0):
+        return self.server.time(self.server.now + self.error - age)
+
+    def point(self, metres, age):
+        return {"recorded_at": self.time(age), **degrees(complex(metres)), "accuracy_m": 8}
+
+    def send(self, metres, age=0):
+        points, ana = [self.point(metres, age)], self.family.ana
+        if self.kind == "tracker":
+            self.server.run(_REPORT, ana.tracker(self.name), json.dumps([points]))
+        elif self.kind == "walk":
+            ana.rpc("record_points", self.name, journey_id=self.walk, points=points)
+        else:
+            ana.rpc("record_alert_points", self.name, points=points)
+
+    def keep_sending(self, age=0):
+        for step in range(9):
+            self.send(5 * step, age)
+            self.family.wait(4 / 60)
+
+    def press(self, metres, age=0):
+        ana, time = self.family.ana, self.time(age)
+        if self.kind == "tracker":
+            point = json.dumps(self.point(metres, age))
+            self.server.run(_SOS, ana.tracker(self.name), time, time, point)
+        else:
+            ana.rpc("raise_sos", self.name, raised_at=time, **degrees(complex(metres)))
+        return self.family.wait(0.1)
+
+
+def shown(family):
+    """Return how far east the page shows her, and how old it says that this is."""
+    page = family.page(family.bea)
+    metres = (page["lon"] - degrees(0j)["lon"]) / (degrees(1 + 0j)["lon"] - degrees(0j)["lon"])
+    return round(metres), family.server.now - family.server.seconds(page["position_at"])
+
+
+KINDS = ["walk", "no walk", "tracker"]
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("error", [-240, -3600, 3600])
+def test_an_sos_shows_where_and_when_she_pressed_it(family, kind, error):
+    device = Device(family, kind, error)
+    device.keep_sending()
+    family.wait(1)
+    [message] = (m for m in device.press(240) if m.to == "Bea")
+    assert abs(message.place - 240) < 1
+    assert message.says_at == pytest.approx(message.at, abs=2)
+    assert shown(family) == (240, pytest.approx(6, abs=2))
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_queue_does_not_replace_the_position_of_a_punctual_sos(family, kind):
+    device = Device(family, kind)
+    device.press(800)
+    device.keep_sending(age=600)
+    assert shown(family)[0] == 800
+
+
+def test_a_slow_clock_is_followed_from_a_walk_into_an_alert_and_its_end(family):
+    device = Device(family, "walk", -240)
+    device.keep_sending()
+    device.press(60)
+    device.kind = "no walk"
+    device.send(70)
+    assert shown(family) == (70, pytest.approx(0, abs=2))
+    assert family.ana.rpc("end_all_alerts", said_at=device.time())["ended"] == 1
+
+
+def test_a_fast_clock_that_was_set_right_is_not_corrected_into_the_past(family):
+    device = Device(family, "tracker", 3600)
+    device.keep_sending()
+    family.wait(2)
+    device.error = 0
+    device.press(100, age=45)
+    assert shown(family) == (100, pytest.approx(51, abs=2))
+
+
+def test_another_phone_does_not_get_the_correction(family):
+    slow = Device(family, "walk", -1200)
+    slow.keep_sending()
+    other = Device(family, "walk", name="laptop", walk=slow.walk)
+    other.send(60, age=1200)
+    [message] = (m for m in other.press(70, age=1200) if m.to == "Bea")
+    assert message.says_at == pytest.approx(message.at - 1200, abs=2)
+    assert shown(family)[0] == 40
