@@ -17,6 +17,7 @@ Source = Annotated[str, typer.Option(help="A source or a publisher; all if not g
 Category = Annotated[str, typer.Option(help="Such as 'sexual offence'; all if not given.")]
 
 _LIST = "select source, category, level from core.crime_precision order by source, category"
+_ONE_RULE = "from core.crime_precision where source = %s and category = lower(%s)"
 _SET = """
 insert into core.crime_precision (source, category, level) values (%s, %s, %s)
 on conflict (source, category) do update set level = excluded.level
@@ -85,18 +86,23 @@ def set_rule(
 
 
 @app.command()
-def unset(source: Source = "*", category: Category = "*") -> None:
+def unset(source: Source = "*", category: Category = "*", yes: console.Yes = False) -> None:
     """Remove a rule.
 
     A built-in rule comes back with the next upgrade. To turn it off, set it to `exact` instead.
     """
-    statement = "delete from core.crime_precision where source = %s and category = lower(%s)"
+    key = [source, category.strip()]
+    rule = f"for source {source} and category {category}"
     with upkeep.connect() as connection:
-        if not connection.execute(statement, [source, category.strip()]).rowcount:
+        found = connection.execute(f"select level {_ONE_RULE}", key).fetchone()
+        if found is None:
             raise OperatorError(
-                f"There is no rule for source {source} and category {category}. "
-                "`saferoute crime-precision list` shows the rules."
+                f"There is no rule {rule}. `saferoute crime-precision list` shows the rules."
             )
+        console.confirm(
+            f"Remove the rule `{found[0]}` {rule}? Its crimes may then be shown more exactly.", yes
+        )
+        connection.execute(f"delete {_ONE_RULE}", key)
         console.show(upkeep.rows(connection, _LIST, []), as_json=False)
         standbys.await_crimes(connection)
 

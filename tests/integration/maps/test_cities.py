@@ -213,5 +213,5 @@ def test_an_operator_sets_the_precision_of_a_sources_positions(run, own_db):
     assert "no category 'rob'" in run("crime-precision", "set", "area", "--category", "rob", code=2)
     assert "No crimes of twon" in run("crime-precision", "set", "area", "--source", "twon")
     assert "human trafficking" in run("crime-precision", "list")
-    run("crime-precision", "unset", "--source", "town")
+    run("crime-precision", "unset", "--source", "town", "--yes")
     assert column(own_db, near) == [70]

@@ -21,6 +21,7 @@ from tests.support.upkeep import day
 FEED = "https://police.example/crimes.csv"
 IN_THE_DATABASE = {
     "cities remove-areas": ["Town", "wards"],
+    "crime-precision unset": ["--category", "kidnapping"],
     "feeds remove": ["Town", FEED],
     "quarantine discard": ["--reason", "position", "--crimes"],
     "cities remove-source": ["Town", "police"],
@@ -37,7 +38,6 @@ ON_DISK = {
     "stack clean": [],
 }
 UNASKED = {
-    "crime-precision unset": "It changes a setting, as `set` does.",
     "users sign-out": "It is urgent if a phone is stolen, and the person can sign in again.",
     "users finish-deletions": "The people have confirmed those deletions themselves.",
 }
@@ -46,7 +46,7 @@ select (select count(*) from core.cities), (select count(*) from core.areas),
     (select count(*) from core.feeds), (select count(*) from core.crime_data),
     (select count(*) from core.crime_rejects where settled_at is null),
     (select count(*) from core.journey_points), (select count(*) from core.journeys),
-    (select archive_days from core.retention_choice)
+    (select archive_days from core.retention_choice), (select count(*) from core.crime_precision)
 """
 
 
