@@ -71,6 +71,9 @@ def lines(stream: IO[bytes], encoding: str | None) -> Generator[str, None, None]
             yield line
             number += line.endswith(("\n", "\r"))
     except UnicodeError as error:  # The codecs utf-16 and utf-32 need a byte order mark.
+        stream.seek(0)
+        if b"\0" not in stream.read(100):  # Any separator or digit has a NUL in these encodings.
+            raise EncodingError(encoding, f"line {number}") from error
         raise FileError(
             f"is not in the encoding {encoding}: line {number} has no byte order mark. Save it as "
             "UTF-8, or name the byte order, as in --encoding utf-16-le"
