@@ -68,5 +68,9 @@ STOP = re.compile(
 )
 """Matches the columns that only a list of police stops has."""
 
-ID = _any("id no nr num number numero ccn folio key uuid guid", "casen incidentn")
+ID = _any(
+    "id no nr num number numero ccn folio key uuid guid fir az expediente dossier protocolo",
+    r"casen incidentn caseid incidentid aktenzeichen (vorgangs|fall|tagebuch|anzeigen)n(umme)?r "
+    r"^case$ ^((case|crime|incident)\s)?ref(erence)?$",
+)
 ROW_NUMBER = _any("objectid fid oid gid cartodb row", r"object\sid")

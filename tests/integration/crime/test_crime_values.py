@@ -144,9 +144,16 @@ def test_the_victims_of_a_crime_count_once_also_if_they_were_stored(owner, write
 
     rows = crimes(300)
     few = [row | {"Age": age} for n, row in enumerate(rows) for age in range(1 + (n < 5))]
-    assert stored(few) == 305, "a few repeated ids may be mistakes of the publisher"
+    assert stored(few) == 300
     victims = [row | {"Age": age} for n, row in enumerate(rows) for age in range(1 + n % 3)]
     assert stored([*victims, victims[9] | {"Offence": "Arson"}]) == 301
+
+
+@pytest.mark.parametrize("heading", ["Aktenzeichen", "Vorgangsnummer", "Expediente", "Case"])
+def test_case_numbers_are_guessed_in_other_languages(owner, write, heading):
+    rows = [{heading: row.pop("Case No")} | row for row in crimes(100)]
+    request = Request("Louis", source=heading.lower(), dry_run=True)
+    assert load(owner, write(rows + rows[:2]), request).left_out == {"repeat": 2}
 
 
 @pytest.mark.parametrize(("earlier", "incidents", "repeats"), [(0, 16, 8), (0, 3, 1), (40, 60, 1)])

@@ -51,7 +51,7 @@ begin
     ) then
         return null;
     end if;
-    if not core.withdraw_feed_rows(v_load, p_withdrawn, p_added, v_file.merges_repeats) then
+    if not core.withdraw_feed_rows(v_load, p_withdrawn, p_added) then
         return null;
     end if;
     perform core.coarsen_crime_times(v_file.time_unit, v_city.time_zone);

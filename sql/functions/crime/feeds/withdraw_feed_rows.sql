@@ -1,4 +1,4 @@
-create or replace function core.withdraw_feed_rows(p_load core.crime_loads, p_withdrawn bigint, p_added bigint, p_merges_repeats boolean)
+create or replace function core.withdraw_feed_rows(p_load core.crime_loads, p_withdrawn bigint, p_added bigint)
 returns boolean
 language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
@@ -29,7 +29,7 @@ begin
             ) as new_id
         from core.crime_candidates as c
         cross join lateral (
-            select rtrim(c.source_id, '0123456789'), case when p_merges_repeats then core.incident_of(c) else c.line_number::text end
+            select rtrim(c.source_id, '0123456789'), core.incident_of(c)
         ) as s (stem, incident)
         where c.action = 'loaded' or c.reason in ('pile', 'no crime')
     ),
@@ -68,5 +68,5 @@ begin
 end
 $$;
 
-comment on function core.withdraw_feed_rows(core.crime_loads, bigint, bigint, boolean) is
-'Takes the withdrawn rows of core.compare_feed_changes out of core.crime_candidates, marks repeats as core.mark_repeated_crimes does if p_merges_repeats is true, and marks the stored crimes that no row replaces as removed. Returns false if the stored crimes are not those of the feed''s earlier rows, for example because rows in other months share their id.';
+comment on function core.withdraw_feed_rows(core.crime_loads, bigint, bigint) is
+'Takes the withdrawn rows of core.compare_feed_changes out of core.crime_candidates, marks repeats as core.mark_repeated_crimes does, and marks the stored crimes that no row replaces as removed. Returns false if the stored crimes are not those of the feed''s earlier rows, for example because rows in other months share their id.';

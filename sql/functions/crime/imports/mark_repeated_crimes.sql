@@ -5,22 +5,10 @@ set enable_nestloop = 'off' -- The statistics lack the imported rows, so the pla
 set work_mem = '64MB'
 as $$
 declare
-    v_is_known_to_repeat constant boolean := exists (
-        select from core.crime_loads as l
-        inner join core.crime_files as f on f.city_id = l.city_id and f.file_digest = l.file_digest
-        where l.city_id = p_load.city_id and l.publisher = p_load.publisher and f.merges_repeats
-    );
-    v_least bigint;
-    v_most bigint;
     v_marked bigint;
 begin
-    -- Some publishers use an id twice by mistake, so a few repeats show nothing about what a row is.
-    select
-        case when v_is_known_to_repeat then 1 else greatest(1, count(*) / 20) end,
-        count(*) filter (where c.source_id not like '%#1')
-    into v_least, v_most
-    from core.crime_candidates as c where c.action = 'loaded';
-    if v_most < v_least then
+    -- Most files use each id once, and need no sort.
+    if not exists (select from core.crime_candidates as c where c.action = 'loaded' and c.source_id not like '%#1') then
         return;
     end if;
     with repeats as materialized (
@@ -36,7 +24,7 @@ begin
     )
     update core.crime_candidates as c set action = 'rejected', reason = 'repeat'
     from repeats as r
-    where r.line_number = c.line_number and (select count(*) from repeats) >= v_least;
+    where r.line_number = c.line_number;
     get diagnostics v_marked = row_count;
     update core.crime_files as f set merges_repeats = true, notes = f.notes || format(
         '%s rows repeat the %s, time, place and kind of another, as in a list of victims. Each of these crimes counts once',
@@ -47,4 +35,4 @@ end
 $$;
 
 comment on function core.mark_repeated_crimes(core.crime_loads) is
-'Marks the further rows of each incident (core.incident_of) in core.crime_candidates for core.leave_out_rows, if they are at least 5 % of the file, or if an earlier file of its publisher had that many.';
+'Marks the further rows of each incident (core.incident_of) in core.crime_candidates for core.leave_out_rows.';
