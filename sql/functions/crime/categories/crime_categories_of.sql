@@ -42,6 +42,8 @@ gravest as (
     -- Ignore a matching keyword rule if a more specific rule, with the same words and more, also matches. This keeps
     -- "attempted murder" from being classed as "murder".
     where not exists (select from told as m where m.name = t.name and m.words @> t.words and m.words <> t.words)
+        -- Keywords without a category, such as "accident", overrule all others except those of an attack.
+        and (t.category is not null or not core.names_violence(t.name))
     order by t.name, t.category is not null, t.severity desc, t.category
 )
 select e.name, e.category from exact as e where e.category is not null

@@ -3,7 +3,7 @@ create table if not exists core.crime_category_words (
     category text references core.crime_categories on update cascade on delete cascade
 );
 comment on table core.crime_category_words is 'Keywords for classifying a crime name that is not in core.crime_category_names. A row matches if the name contains all of the row''s words, in any order. A matching row is ignored if another matching row has all its words and more. If several rows remain, the most severe category wins.';
-comment on column core.crime_category_words.category is 'The category; null if a name with these words cannot be classified.';
+comment on column core.crime_category_words.category is 'The category; null if a name with these words cannot be classified, unless it names an attack (core.names_violence).';
 
 -- Insert only missing rows, so that a DBA's edits are kept. The words were chosen and tested with the offence lists of
 -- the FBI, Chicago, Los Angeles, New York, San Francisco, Seattle, Austin, Toronto, Statistics Canada, the Home Office
@@ -263,7 +263,9 @@ insert into core.crime_category_words (words, category) values
 
 ('article blade', 'possession of weapons'),
 ('arms act', 'possession of weapons'),
+('carrying found weapon', 'possession of weapons'),
 ('found possession weapon', 'possession of weapons'),
+('found weapon with', 'possession of weapons'),
 ('shot fired', 'possession of weapons'),
 ('weapon', 'possession of weapons'),
 ('theft weapon', 'theft'),

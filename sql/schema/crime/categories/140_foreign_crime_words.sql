@@ -22,6 +22,10 @@ insert into core.crime_category_words (words, category) values
 ('lesiones transito', 'other'),
 ('lesiones graves', 'armed assault'),
 ('violencia fisica', 'assault'),
+('encontrado con arma', 'possession of weapons'),
+('encontrado com arma', 'possession of weapons'),
+('trouve avec arme', 'possession of weapons'),
+('gefunden mit waffe', 'possession of weapons'),
 ('violencia sexual domestica', 'sexual offence'),
 
 -- Spanish

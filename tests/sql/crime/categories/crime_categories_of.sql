@@ -90,7 +90,7 @@ select is_empty(
           ('Justifiable Homicide', 'other'),
           ('HOMICIDE-NEGLIGENT-VEHICLE', 'other'),
           ('Murder accessory, conspiracy', 'other'),
-          ('Murder investigation', null),
+          ('Drug investigation', null),
           ('Grape', null),
           ('SEX OFFENDER REGISTRANT OUT OF COMPLIANCE', null),
           ('Therapist', null),
