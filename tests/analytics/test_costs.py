@@ -17,7 +17,7 @@ from generate_series(timestamptz '2015-01-02Z', '2015-12-03Z', '1 month') as m;
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
 select 'City ' || c, n, timestamptz '2015-01-02Z' + n * interval '130 min', st_geohash(g, 5),
-    'exact', (array['theft', 'robbery', 'assault'])[1 + n % 3], 'x', g
+    'exact', (array['theft', 'robbery', 'assault'])[1 + n % 3], 'Theft', g
 from generate_series(1, 5) as c, generate_series(1, 4000) as n,
     st_point(c - 78.02 + n % 79 * 0.0005, 38.88 + n % 83 * 0.0005, 4326) as g;
 analyze core.published_crimes, core.cities, core.areas

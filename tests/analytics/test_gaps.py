@@ -24,7 +24,7 @@ select core.make_period('core.crime_data', m)
 from (select distinct date_trunc('month', at, 'UTC') from months) as d (m);
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
-select 'police', at, at, st_geohash(g, 5), 'month', 'theft', 'x', g
+select 'police', at, at, st_geohash(g, 5), 'month', 'theft', 'Theft', g
 from months, st_point(-1.99, 51.05, 4326) as g
 """
 WEST, MIDDLE, EAST = (

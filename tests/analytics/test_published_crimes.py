@@ -29,13 +29,13 @@ insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
 """
 ADD = f"""{INSERT}
-select source, gen_random_uuid(), at, st_geohash(g, 5), precision, category, 'x', g
+select source, gen_random_uuid(), at, st_geohash(g, 5), precision, category, 'Theft', g
 from (values (%s, %s, %s, %s, st_point(%s, 38.9, 4326))) as c (source, category, at, precision, g)
 where core.period_times('core.crime_data') @> at
 """
 MANY = f"""{INSERT}
 select 'police', n, timestamptz '2015-10-02Z' + n * interval '20 min', st_geohash(g, 5), 'exact',
-    'theft', 'x', g
+    'theft', 'Theft', g
 from generate_series(1, 6000) as n,
     st_point(-77.02 + n % 79 * 0.0005, 38.88 + n % 83 * 0.0005, 4326) as g;
 analyze core.published_crimes

@@ -29,7 +29,7 @@ values (%s, %s, 32618, st_expand(st_point(%s, %s, 4326), %s))
 CRIME = """
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
-select source, gen_random_uuid(), at, st_geohash(g, 5), 'exact', category, 'x', g
+select source, gen_random_uuid(), at, st_geohash(g, 5), 'exact', category, 'Theft', g
 from unnest(%s::text[], %s, %s::text[], %s, %s) as c (source, at, category, lon, lat),
     st_point(lon, lat, 4326) as g
 """

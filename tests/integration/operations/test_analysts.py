@@ -29,7 +29,7 @@ LATER = "2016-05-01"
 CRIMES = """
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
-select 'test', n, %s, 'dqcjp', 'exact', 'theft', 'x', st_point(-77.01, 38.87, 4326)
+select 'test', n, %s, 'dqcjp', 'exact', 'theft', 'Theft', st_point(-77.01, 38.87, 4326)
 from generate_series(1, 1000) as n
 """
 CITY = """

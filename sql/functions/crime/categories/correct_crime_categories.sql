@@ -16,8 +16,8 @@ begin
     corrected as (
         update core.crime_data as d set category = n.category
         from names as n
-        where d.published_category = n.published_category and d.category = n.old_category
-        returning d.source, d.published_category, n.old_category, d.category
+        where core.unmarked_name(d.published_category) = n.published_category and d.category = n.old_category
+        returning d.source, n.published_category, n.old_category, d.category
     ),
     published as (
         insert into core.source_categories (source, category) select distinct c.source, c.category from corrected as c on conflict do nothing

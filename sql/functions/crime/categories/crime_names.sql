@@ -4,9 +4,9 @@ language sql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 with loaded as materialized (
-    select d.published_category, d.category, count(*) as crimes
+    select core.unmarked_name(d.published_category) as published_category, d.category, count(*) as crimes
     from core.crime_data as d
-    group by d.published_category, d.category
+    group by 1, 2
 )
 select l.published_category, l.category, n.category, l.crimes
 from loaded as l

@@ -7,7 +7,6 @@ declare
     v_of_status constant text := '(?x) stat(us|ut) | \mdisp(o|\M) | outcome | clearance | resol | result | closure
         | finding | estado | situac | desfecho | conclus | (\m|_)(etat|suite|issue) | ergebnis | stand\M | ausgang
         | erledigung | स्थिति | परिणाम | निपटान | निस्तारण';
-    v_yes constant text[] := '{1, x, y, yes, t, true, si, sí, s, sim, oui, ja, हाँ, हां}';
     v_column record;
     v_values text[];
 begin
@@ -20,7 +19,7 @@ begin
             select d.status
             from (select distinct s.fields[v_column.nth] from core.crime_staging as s) as d (status)
             where case
-                when v_column.is_flag and lower(core.trim_field(d.status)) = any(v_yes) then true
+                when v_column.is_flag and core.says_yes(d.status) then true
                 -- A long text may only mention the word. A column such as "Status date" is not worth reading.
                 when length(d.status) > 80 or d.status ~ '^\d+[-/.]\d' then false
                 else core.says_unfounded(d.status)

@@ -68,6 +68,7 @@ begin
     select
         v_file.city_id, v_file.file_digest, v_file.read_at, v_file.is_day_first, v_file.has_hours, v_file.empty_clocks,
         v_file.notes, v_file.examples, v_file.placeholders, v_file.time_unit, v_file.merges_repeats, v_file.left_out;
+    perform core.mark_private_crimes(v_load);
     perform core.match_crimes();
     if not core.follow_feed_corrections() then
         return null;

@@ -33,10 +33,10 @@ select jsonb_build_object(
     'outside_the_streets', count(*) filter (where not c.geom && (p_city).walkable_bounds and c.action <> 'rejected'),
     'unknown_categories', (
         with others as (
-            select x.published_category, count(*) as rows
+            select core.unmarked_name(x.published_category) as published_category, count(*) as rows
             from core.crime_candidates as x
             where x.action in ('loaded', 'replaced', 'unchanged') and x.category = 'other'
-            group by x.published_category
+            group by 1
         )
         select coalesce(jsonb_object_agg(o.published_category, o.rows), '{}')
         from others as o

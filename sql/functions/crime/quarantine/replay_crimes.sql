@@ -17,6 +17,7 @@ begin
         perform core.read_rejects(v_load, p_reject_ids);
         perform core.mark_non_crimes(v_load);
         update core.crime_candidates as c set action = 'outdated' where c.reason = 'no crime';
+        perform core.mark_private_crimes(v_load);
         perform core.number_replayed_crimes();
         perform core.follow_replayed_corrections(v_load);
         update core.crime_rejects as r set

@@ -1,31 +1,29 @@
-create or replace function core.is_public_crime(p_category text, p_name text) returns boolean
+create or replace function core.is_public_crime(p_name text) returns boolean
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Thefts and crimes without a victim are seldom private, and publishers add countless words for what was taken.
-    v_is_impersonal constant boolean := p_category in ('drugs', 'possession of weapons', 'anti-social behaviour') or (
-        select k.offence_class in ('robbery', 'property', 'vehicle') and k.category not in ('arson', 'criminal damage')
-        from core.crime_categories as k where k.category = p_category
-    );
-    -- Unknown names have the category "other" too, so there a name must say what the crime is.
-    v_about_money_or_order constant text[] := '{bribery, cheating, counterfeit, counterfeiting, deceptive,
-        embezzlement, forgery, fraud, gambling, liquor}';
-    v_words constant text[] := core.crime_words(p_name);
+    v_amount constant text := '[$£€₹] ?\d[\d,.]*';
+    v_phrases constant jsonb := core.public_crime_phrases();
+    v_words text[];
 begin
     -- A very long name is a narrative, which may say anything.
-    if v_words = '{}' or length(p_name) > 300 or core.speaks_of_private_life(p_name) then
-        return false;
-    elsif v_is_impersonal then
-        return true;
-    elsif p_category = 'other' and not v_words && v_about_money_or_order then
+    if length(p_name) > 300 or p_name <> core.unmarked_name(p_name) or core.speaks_of_private_life(p_name) then
         return false;
     end if;
-    -- In "Assault FV" or "Battery 243(e)", the one word that we do not know says that it happened in a family.
-    return v_words <@ core.public_crime_words();
+    v_words := core.crime_words(regexp_replace(p_name, v_amount, ' dollar ', 'g'));
+    -- In "Assault FV" or "Roubo (Lei 11.340)", the word that we do not know says that it happened in a family.
+    return (
+        select coalesce(bool_or(p.is_offence) and v_words <@ array_agg(w.word), false)
+        from jsonb_to_recordset(v_phrases) as p (words text[], is_offence boolean)
+        cross join unnest(p.words) as w (word)
+        where p.words <@ v_words
+    );
 end
 $$;
 
-comment on function core.is_public_crime(text, text) is
-'Decides whether a publisher''s name for a crime is one whose place is no secret. Its answers are stored in '
-'core.public_crime_names, so a change to it or to its words needs a migration that calls core.rejudge_crime_names.';
+comment on function core.is_public_crime(text) is
+'Decides whether a publisher''s name for a crime is one whose place is no secret: it must name a public offence, and '
+'every word must be known to be harmless. The category does not count, so that mapping a name reveals nothing. The '
+'answers are stored in core.public_crime_names, so a change to this function or to its words needs a migration that '
+'calls core.rejudge_crime_names.';

@@ -4,10 +4,10 @@ set search_path = core, public, pg_temp
 as $$
 begin
     execute format(
-        'with names as materialized (select distinct published_category, category from %s)
-        insert into core.public_crime_names (published_category, category)
-        select n.published_category, n.category from names as n
-        where core.is_public_crime(n.category, n.published_category)
+        'with names as materialized (select distinct published_category from %s)
+        insert into core.public_crime_names (published_category)
+        select n.published_category from names as n
+        where core.is_public_crime(n.published_category)
         on conflict do nothing',
         p_crimes
     );

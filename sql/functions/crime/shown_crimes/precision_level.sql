@@ -8,7 +8,7 @@ from (values (
     array['*', p_category, case p_category when 'human trafficking' then 'sexual offence' end],
     -- People's reports are coarsened before they are stored, and have no names of their own.
     p_name is not null and p_source <> 'people' and not exists (
-        select from core.public_crime_names as n where n.published_category = p_name and n.category = p_category
+        select from core.public_crime_names as n where n.published_category = p_name
     )
 )) as k (names, is_private)
 cross join lateral (

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     perform pg_advisory_xact_lock(hashtext('saferoute import'));
-    delete from core.public_crime_names as p where not core.is_public_crime(p.category, p.published_category);
+    delete from core.public_crime_names as p where not core.is_public_crime(p.published_category);
     perform core.judge_crime_names('core.crime_data');
     -- A detached month may be attached again.
     perform core.judge_crime_names(k.period)

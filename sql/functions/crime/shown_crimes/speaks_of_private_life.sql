@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 -- The patterns read the name as written, because core.crime_words turns "feminicidio" into plain "homicide". Each
 -- group has the beginnings of words in English, Spanish and Portuguese, French, and German, and then Hindi words.
-select core.plain_crime_name(p_name) ~ any(array[
+select core.plain_crime_name(core.spaced_words(p_name)) ~ any(array[
     -- A home
     '(?x) \m( home | hous(e|ing) | dwell | res\M | resid | rsd | apartment | apt\M | flats?\M | condo | bedroom
         | [a-z]{0,2}habit | occupied | domest | dom\M | shelter | refuge
@@ -13,7 +13,7 @@ select core.plain_crime_name(p_name) ~ any(array[
         | haus | haeus | heim | [a-z]*wohn )
     | घर | गृह | मकान | आवास | निवास | फ्लैट',
     -- A partner or a relative
-    '(?x) \m( partner | spous | wife | husband | (boy|girl)friend | dating | intimate | marital | ex\M | famil
+    '(?x) \m( partner | spous | wife | husband | (boy|girl)friend | dating | intimate | marital | ex\M | famil | fam\M
         | relative | parent | elder | caregiver | dowry | hono(u)?r | d\W?v\M | f\W?v\M | ipv\M
         | (grand|step)?(mother|father|daughter|sons?\M) | brother | sister | sibling | carer | roommate
         | pareja | conyug | espos[ao] | marido | novi[ao] | genero | machis | intrafamil | vif\M | fem(in)?icid
@@ -30,14 +30,16 @@ select core.plain_crime_name(p_name) ~ any(array[
         | enfan | mineur | fille | garcon
         | kind(er|es|s|\M) | minderjae?hrig | jugend | schutzbefohl | mae?dchen )
     | बच्च | बाल | शिशु | किशोर | लडक',
-    -- Stalking, abuse, and the orders that protect a victim
+    -- Stalking, abuse, sexual offences, and the orders that protect a victim
     '(?x) stalk | \m( harr?ass | abus[eo] | cruel | neglect | protecti | restraining | sex | voyeur
+        | raped?\M | molest | incest | estupro | vergewalt
         | acos[oa] | acech | hostig | maltrat | persegui | assedio | maus\W+tratos | protetiva | proteccion
         | harcel | maltrait | traque
         | nachstell | misshandl | gewaltschutz )
-    | पीछा | स्टॉकिंग | उत्पीडन | क्रूरता | यौन'
+    | पीछा | स्टॉकिंग | उत्पीडन | क्रूरता | यौन | बलात्कार'
 ])
 $$;
 
 comment on function core.speaks_of_private_life(text) is
-'Returns whether the name of a crime mentions a home, a partner, a child or stalking. The words are model-labelled.';
+'Returns whether the name or another field of a crime mentions a home, a partner, a child or stalking. The words are '
+'model-labelled.';

@@ -4,14 +4,14 @@ set search_path = core, public, pg_temp
 as $$
 begin
     with new_names as materialized (
-        select c.published_category, c.category from changed as c where c.source <> 'people'
+        select c.published_category from changed as c where c.source <> 'people'
         except
-        select p.published_category, p.category from core.public_crime_names as p
+        select p.published_category from core.public_crime_names as p
     )
 
-    insert into core.public_crime_names (published_category, category)
-    select n.published_category, n.category from new_names as n
-    where core.is_public_crime(n.category, n.published_category)
+    insert into core.public_crime_names (published_category)
+    select n.published_category from new_names as n
+    where core.is_public_crime(n.published_category)
     on conflict do nothing;
     return null;
 end

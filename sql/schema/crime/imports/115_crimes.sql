@@ -25,7 +25,7 @@ comment on column core.crime_data.source is 'Publisher and force, for example da
 comment on column core.crime_data.source_id is 'The crime''s id within its source, in the form id@month#n. id is the publisher''s id, or a digest of the row''s content if there is none. month is the month of publication, and n counts the occurrences of that id in that month. If the row was rejected and an operator has fixed it, #n is replaced by #fixed and its core.crime_rejects.reject_id.';
 comment on column core.crime_data.occurred_at is 'When the crime occurred. If only the day or month is known, this is the start of that day or month in the city''s time zone. If only the police shift is known, it is a time chosen within that shift (see core.has_hour).';
 comment on column core.crime_data.cell is 'Geohash of five characters.';
-comment on column core.crime_data.published_category is 'The category as the publisher names it.';
+comment on column core.crime_data.published_category is 'The category as the publisher names it, followed by core.private_mark if another column of the row spoke of private life.';
 create index if not exists crime_data_geom on core.crime_data using gist (geom);
 grant select on core.crime_data to saferoute_api;
 

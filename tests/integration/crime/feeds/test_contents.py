@@ -173,6 +173,27 @@ def test_the_changes_of_a_list_of_victims_count_each_crime_once(db, portal, run,
     assert db.execute(CRIMES).fetchall() == found
 
 
+def test_the_changes_of_a_feed_coarsen_a_crime_in_a_home(db, portal, run, monkeypatch):
+    monkeypatch.setattr(months, "FEW_ROWS", 0)
+    monkeypatch.setattr(months, "period", lambda _: 1)
+    days = (date.today() - timedelta(days=2 + n % 20) for n in count())
+    portal.rows = [
+        row | {"occurred": f"{next(days)} {row['occurred'][11:]}", "premises": "Street"}
+        for row in ROWS
+    ]
+    portal.page = 1000
+    run("cities", "add", "Town")
+    coarse = "select from analytics.crimes where time_precision <> 'exact'"
+    before = db.execute(coarse).rowcount
+
+    portal.rows[0] |= {"premises": "Apartment"}
+    portal.rows += [portal.rows[0] | {"premises": "Street"}]
+    portal.edition += 1
+    assert "changes only" in run("feeds", "refresh")
+    assert len(db.execute(CRIMES).fetchall()) == len(ROWS)
+    assert db.execute(coarse).rowcount == before + 1
+
+
 def test_the_changes_of_a_feed_follow_marks_and_added_hours(db, portal, run, monkeypatch):
     monkeypatch.setattr(months, "FEW_ROWS", 0)
     monkeypatch.setattr(months, "period", lambda _: 1)

@@ -14,7 +14,7 @@ select
     st_geohash(g.geom, 5),
     'exact',
     c.category,
-    'x',
+    'Theft',
     g.geom
 from (values ('sexual offence'), ('theft')) as c (category)
 cross join st_point(-77.0503456, 38.8507891, 4326) as g (geom);

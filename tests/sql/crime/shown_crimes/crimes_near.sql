@@ -22,7 +22,7 @@ select
     st_geohash(g.geom, 5),
     'exact',
     'near test',
-    'x',
+    'Theft',
     g.geom
 from (
     values
@@ -44,7 +44,7 @@ select
     st_geohash(st_point(-77.01, 38.81), 5),
     'month',
     'near test',
-    'x',
+    'Theft',
     st_point(-77.01, 38.81, 4326)
 from generate_series(1, 1001) as n;
 

@@ -16,7 +16,7 @@ select
     st_geohash(c.geom, 5),
     'exact',
     c.category,
-    'as published',
+    'Theft',
     c.geom
 from (
     values
@@ -114,7 +114,7 @@ select
     st_geohash(p.geom, 5),
     'exact',
     'mugging',
-    'as published',
+    'Theft',
     p.geom
 from generate_series(-100, 1000, 23) as x
 cross join generate_series(-300, 1100, 23) as y

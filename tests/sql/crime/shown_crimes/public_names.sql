@@ -1,9 +1,8 @@
 -- Only a name whose place is no secret is shown exactly. The examples are model-labelled.
-select plan(10);
+select plan(12);
 
 create function pg_temp.public_among(p_names text[]) returns setof text language sql as $$
-select n.published_category from core.crime_categories_of(p_names) as n
-where core.is_public_crime(coalesce(n.category, 'other'), n.published_category)
+select n from unnest(p_names) as n where core.is_public_crime(n)
 $$;
 
 select is_empty(
@@ -31,6 +30,16 @@ select is_empty(
         Battery 243(e), Assault by roommate, Lesiones al hijastro, Körperverletzung zum Nachteil der Mutter}')$$,
     'so is an unknown name, and violence with a word that we do not know'
 );
+select is_empty(
+    $$select pg_temp.public_among('{Burglary FAM VIOL, Robbery/DomViol, Theft by stepfather, Hurto a expareja,
+        Roubo (Lei 11.340), Vol avec viol, BURG RESD, Theft by in-law, Theft by related person, Robbery under 5,
+        Drugs given to pupil, Weapon - order violation, Theft 家庭, Diebstahl durch Schwager}')$$,
+    'one word that we do not know makes any kind of crime private'
+);
+select is_empty(
+    $$select pg_temp.public_among('{Baccha chori, Street, Other, Property crime, Violence, Violation of order}')$$,
+    'the name itself must say which offence it was, whatever category an operator gives it'
+);
 
 create temporary table public_names (names text[]);
 insert into public_names values (
@@ -40,14 +49,19 @@ insert into public_names values (
     Drugs, Possession of weapons, 13B, ROBO A TRANSEUNTE EN VIA PUBLICA CON VIOLENCIA, LESIONES INTENCIONALES,
     Homicidio doloso, DAÑO EN PROPIEDAD AJENA, Roubo de veículo, Lesão corporal dolosa, Vol à la tire, Voies de fait,
     Coups et blessures volontaires, Straßenraub, Fahrraddiebstahl, Gefährliche und schwere Körperverletzung,
-    Sachbeschädigung, लूट, वाहन चोरी, मारपीट, हत्या का प्रयास}'
+    Sachbeschädigung, लूट, वाहन चोरी, मारपीट, हत्या का प्रयास,
+    LARCENY-NON VEHICLE, ROBBERY - CARJACKING, THEFT F/AUTO, MOTOR VEHICLE THEFT, Vehicle crime, Theft from the person,
+    Pocket-picking, Purse-snatching, Theft of Motor Vehicle Parts or Accessories, Drug/Narcotic Violations,
+    Weapon Law Violations, Burglary/Breaking & Entering, PETIT LARCENY, Theft Over $5000, Stolen Property Offenses,
+    ROBO DE VEHICULO DE SERVICIO PARTICULAR SIN VIOLENCIA, Furto de celular, Tráfico de drogas,
+    Vol dans / sur véhicule à moteur, Diebstahl an/aus Kfz, Taschendiebstahl}'
 );
 select set_eq(
     'select pg_temp.public_among(names) from public_names', 'select unnest(names) from public_names',
     'ordinary crimes are public'
 );
 
-insert into core.public_crime_names values ('Assault', 'assault');
+insert into core.public_crime_names values ('Assault');
 create function pg_temp.level(p_name text) returns text language sql as $$
 select coalesce((select l.level from core.precision_level('police/north', 'assault', p_name) as l), 'exact')
 $$;

@@ -16,7 +16,7 @@ select core.store_areas('wards', '{West,East,Beyond}', array[
 create function pg_temp.add(p_count integer, p_category text, p_at timestamptz, p_lon float8, p_source text default 'police') returns void
 language sql as $$
 insert into core.crime_data
-select p_source, gen_random_uuid(), p_at, st_geohash(g, 5), 'exact', p_category, 'x', g
+select p_source, gen_random_uuid(), p_at, st_geohash(g, 5), 'exact', p_category, 'Theft', g
 from st_point(p_lon, 38.87031, 4326) as g, generate_series(1, p_count)
 $$;
 select pg_temp.add(1, 'robbery', '2016-02-01 04:30Z', -77.0601);

@@ -19,7 +19,7 @@ returns void
 language sql volatile
 as $$
 insert into core.crime_data (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
-select 'here', p_id, p_at, st_geohash(g, 5), p_precision, p_category, p_category, g from tests.town_point(p_x, 0) as g;
+select 'here', p_id, p_at, st_geohash(g, 5), p_precision, p_category, 'Theft', g from tests.town_point(p_x, 0) as g;
 update core.city_risk set refreshed_at = refreshed_at + interval '1 s';
 $$;
 -- The crimes are on a Wednesday night, on a Wednesday at noon, and at an unknown hour.
