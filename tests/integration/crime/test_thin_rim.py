@@ -96,6 +96,35 @@ def test_streets_beyond_the_border_are_unknown(town, own, stray):
     assert "too few crimes to rate the streets" in notes
 
 
+@pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.parametrize(
+    ("side", "depth", "own", "stray"),
+    [
+        (2500, 1500, 400, 8),
+        (2500, 1500, 400, 44),
+        (3500, 2500, 400, 44),
+        (1500, 1000, 400, 44),
+        (2500, 1000, 1500, 167),
+    ],
+)
+def test_so_are_those_beside_a_small_source_or_in_a_narrow_rim(town, side, depth, own, stray, seed):
+    force, beyond = shapely.box(0, 0, side, side), shapely.box(side, 0, side + depth, side)
+    town.build(force.union(beyond))
+    town.report({force: own, beyond: stray}, seed)
+    assert town.covered_share(force.buffer(-150)) > 0.97
+    assert town.covered_share(beyond - force.buffer(400)) < 0.02
+
+
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_a_quiet_district_inside_a_small_source_is_covered(town, seed):
+    city, district = shapely.box(0, 0, 2500, 2500), shapely.box(750, 750, 1750, 1750)
+    beyond = shapely.box(2500, 0, 4000, 2500)
+    town.build(city.union(beyond))
+    town.report({city - district: 400, district: 12, beyond: 40}, seed)
+    assert town.covered_share(district) == 1
+    assert town.covered_share(beyond - city.buffer(400)) < 0.02
+
+
 @pytest.mark.parametrize("stray", [60, 330])
 def test_a_rim_all_around_is_unknown_also_if_it_runs_off_the_map(town, stray):
     city = shapely.box(0, 0, 2000, 2000)

@@ -12,6 +12,12 @@ declare
     v_built_up_m constant float8 := 6000 * (v_side_m / 1000) ^ 2;
     -- Chance gives under a fifth of this many expected crimes about once in 2,000 times.
     v_least_expected constant float8 := 12;
+    -- A block grows until it has this many crimes on average, or reaches this many squares from its centre.
+    v_crimes_per_block constant float8 := 30;
+    v_most_reach constant integer := 4;
+    -- A block is thin below a share of the usual crimes that lies between these two.
+    v_least_thin_share constant float8 := 0.2;
+    v_most_thin_share constant float8 := 0.55;
     v_margin_degrees constant float8 := 0.01;
     v_area constant geometry := st_transform(
         st_intersection(p_area, st_expand(p_city.walkable_bounds, v_margin_degrees)), p_city.utm_srid
@@ -50,19 +56,34 @@ begin
         where s.x is not null or st_intersects(v_area, g.geom)
     ),
 
-    -- A block is a square with its eight neighbours. Land without streets counts as barely built up.
+    -- A block is a square with its eight neighbours, or with more if crimes are too sparse to compare such blocks.
+    reach as materialized (
+        select least(
+            v_most_reach, greatest(1, ceil((sqrt(v_crimes_per_block / nullif(avg(s.crimes), 0)) - 1) / 2))
+        )::integer as squares
+        from squares as s
+        where s.metres > 0
+    ),
+
+    -- Land without streets counts as barely built up.
     blocks as materialized (
         select
-            n.x + n.d / 3 - 1 as x, n.y + n.d % 3 - 1 as y, sum(n.crimes) as crimes,
+            n.x + n.dx as x, n.y + n.dy as y, sum(n.crimes) as crimes,
             greatest(sum(n.metres), v_built_up_m * sum(n.inside), v_built_up_m) as metres,
             sum(n.metres) >= v_built_up_m * greatest(sum(n.inside), 1) as is_built_up
-        from (select s.x, s.y, s.crimes, s.metres, s.inside, generate_series(0, 8) as d from squares as s) as n
+        from (
+            select c.*, generate_series(-c.reach, c.reach) as dy
+            from (
+                select s.x, s.y, s.crimes, s.metres, s.inside, s.reach, generate_series(-s.reach, s.reach) as dx
+                from (select q.*, (select r.squares from reach as r) as reach from squares as q) as s
+            ) as c
+        ) as n
         group by 1, 2
     ),
 
     -- A quarter of the crimes lie where there are fewer to a metre. Stray rows are too few to lower this figure.
-    usual as materialized (
-        select min(r.density) as density
+    quartiles as materialized (
+        select min(r.density) as low, min(r.density) filter (where r.below >= r.total * 3 / 4) as high
         from (
             select
                 b.crimes / b.metres as density,
@@ -74,9 +95,18 @@ begin
         where r.below >= r.total / 4
     ),
 
+    -- The more evenly crimes are spread, the smaller a drop stands out. This is Tukey's fence for outliers, two
+    -- interquartile ranges below the lower quartile, on a logarithmic scale.
+    usual as materialized (
+        select
+            q.low as density,
+            least(v_most_thin_share, greatest(v_least_thin_share, (q.low / nullif(q.high, 0)) ^ 2)) as thin_share
+        from quartiles as q
+    ),
+
     judged as materialized (
         select
-            b.x, b.y, b.crimes < e.crimes / 5 as is_thin,
+            b.x, b.y, b.crimes < e.crimes * (select u.thin_share from usual as u) as is_thin,
             b.is_built_up and e.crimes >= v_least_expected as is_telling
         from blocks as b
         cross join lateral (select b.metres * (select u.density from usual as u)) as e (crimes)
@@ -104,6 +134,6 @@ $$;
 
 comment on function core.density_squares(core.cities, geometry, geometry[], bigint[]) is
 'Divides the part of p_area (EPSG:4326) near a city''s map into squares of 200 m in its UTM zone. A square is thin if '
-'its surroundings have under a fifth of the usual crimes for their streets. It is quiet town if those are also built '
+'its surroundings have far fewer crimes than is usual for their streets. It is quiet town if those are also built '
 'up. covered_m and uncovered_m are the lengths of its streets within and outside p_area. The arrays are the columns '
 'of core.source_places.';
