@@ -58,8 +58,8 @@ CRIMES = """
 insert into core.crime_data
     (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
 select 'test', n, '2016-01-01 00:00+00'::timestamptz + n * interval '53 minutes',
-    st_geohash(e.place, 5), 'exact', (array['theft', 'robbery', 'burglary', 'homicide'])[c], 'Theft',
-    e.place
+    st_geohash(e.place, 5), 'exact', (array['theft', 'robbery', 'burglary', 'homicide'])[c],
+    'Theft', e.place
 from generate_series(1, 2000) as n
 cross join lateral (select case when n % 50 = 0 then 4 else 1 + n % 3 end as c) as c
 inner join (

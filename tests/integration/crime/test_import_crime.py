@@ -94,14 +94,15 @@ LATER = "2/3/2017 10:00:00 AM,ROBBERY,203,103,395064,140872,2/3/2017 9:00:00 AM"
 def test_washingtons_real_file_is_loaded_whole(washington_db: psycopg.Connection) -> None:
     db = washington_db
     load_row = "select rows_read, rows_loaded, rows_rejected from core.crime_loads"
-    assert db.execute(load_row).fetchall() == [(45_808, 45_808, 0)]
-    assert scalar(db, "select count(*) from core.crime_data") == 45_808
+    # Of the file's 45,808 rows, 13 are further victims of a crime.
+    assert db.execute(load_row).fetchall() == [(45_795, 45_795, 0)]
+    assert scalar(db, "select count(*) from core.crime_data") == 45_795
     assert scalar(db, "select count(*) from core.crime_data where occurred_at < '1917-01-01'") == 4
     inside = "select count(*) from core.crime_data, core.cities where geom && walkable_bounds"
     assert 19_000 < scalar(db, inside) < 25_000
-    # This case number has four victims, and each must be stored as a crime of its own.
+    # This case number has four victims, and counts once.
     victims = "select count(*) from core.crime_data where source_id like '15069981@%%'"
-    assert scalar(db, victims) == 4
+    assert scalar(db, victims) == 1
     # Check the coverage of three city blocks: on Connecticut Avenue, in Anacostia and downtown. The
     # file has no crime downtown.
     covered = """
@@ -116,14 +117,14 @@ def test_washingtons_real_file_is_loaded_whole(washington_db: psycopg.Connection
     hours = """
         select count(*) from core.crime_data
         where category = 'homicide' and time_precision = 'exact'"""
-    assert scalar(db, hours) == 259
+    assert scalar(db, hours) == 248
 
 
 @pytest.mark.servers  # This test is slow, and the next one checks the same with fewer rows.
 def test_the_same_file_again_changes_nothing(washington_db: psycopg.Connection) -> None:
     before = contents(washington_db)
     summary = load(owners_conninfo(washington_db), shared(WASHINGTON), Request("Washington"))
-    assert counts(summary) == (0, 0, 45_808, 0)
+    assert counts(summary) == (0, 0, 45_795, 0)
     assert contents(washington_db) == before
     assert scalar(washington_db, "select count(*) from core.crime_key where xmax <> 0") == 0
 

@@ -111,7 +111,13 @@ def test_a_named_encoding_yields_the_same_rows(encoding: str, tmp_path: Path) ->
         (PLAIN.encode("utf-16"), "windows-1252", "--encoding utf-16"),
         (DATA + b"C3,\x81", "windows-1252", "encoding windows-1252: see line 4"),
     ],
-    ids=["half a character", "no byte order mark", "narrow text", "wide text", "an unassigned byte"],
+    ids=[
+        "half a character",
+        "no byte order mark",
+        "narrow text",
+        "wide text",
+        "an unassigned byte",
+    ],
 )
 def test_a_file_in_another_than_the_named_encoding_is_refused(
     content: bytes, encoding: str, message: str, tmp_path: Path

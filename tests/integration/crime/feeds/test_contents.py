@@ -131,14 +131,14 @@ def test_the_changes_of_a_feed_give_the_crimes_of_a_whole_import(
     found = db.execute(everything).fetchall()
     monkeypatch.setattr(months, "period", lambda _: 2)
     publish()
-    assert db.execute(last).fetchone() == (len(portal.rows), 0)
+    assert db.execute(last).fetchone() == (len(portal.rows) - 1, 0), "one row repeats another"
     assert db.execute(everything).fetchall() == found
 
     # A crime that the feed did not deliver has the id of a new row, so all rows are compared.
     (tmp_path / "own.csv").write_bytes(as_csv(portal.columns, [row(400, 1)]))
     run("import", "crime", tmp_path / "own.csv", "--city", "Town")
     assert "changes only" not in publish(row(400, 1), row(401, 1))
-    assert db.execute(last).fetchone() == (len(portal.rows), 1)
+    assert db.execute(last).fetchone() == (len(portal.rows) - 1, 1)
 
     # The feed corrects a crime that another file has overwritten.
     (tmp_path / "own.csv").write_bytes(as_csv(portal.columns, [row(400, 1, offence="Murder")]))
