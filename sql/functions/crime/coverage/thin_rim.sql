@@ -12,7 +12,7 @@ quiet_parts as materialized (
         d.geom,
         sum(s.covered_m) filter (where s.is_quiet_town) as covered_m,
         sum(s.uncovered_m) as uncovered_m
-    from st_dump((select st_union(s.geom) from squares as s where s.is_quiet_town)) as d
+    from st_dump((select st_union(q.geom) from squares as q where q.is_quiet_town)) as d
     inner join squares as s on st_intersects(d.geom, s.geom)
     group by d.geom
 ),
