@@ -5,6 +5,7 @@ Every caller must get the same result as if their request had been committed sep
 
 import asyncio
 import contextlib
+import datetime
 import json
 import random
 import threading
@@ -278,7 +279,9 @@ def test_batches_in_different_orders_do_not_deadlock(
             for number, moment in enumerate(moments):
                 # Move north in each iteration, so that every journey gains a new geohash cell.
                 lat = LAT + number / 20
-                recorded_at = moment if are_same else moment.replace("Z", f"{speed}Z")
+                # Two uploads with the same lag would look like a wrong clock.
+                later = datetime.timedelta(minutes=0 if are_same else speed)
+                recorded_at = (datetime.datetime.fromisoformat(moment) + later).isoformat()
                 points = json.dumps([point(recorded_at, lat=lat)])
                 shuffled = chance.sample(walks, len(walks))
                 bodies = b",".join(walk.body(points) for walk in shuffled).decode()

@@ -1,9 +1,16 @@
 """Judges whether each piece of bad news has reached every contact's phone, and stops a close."""
 
+import unicodedata
+
 from tests.evenings.record import ALARMS, CLOSURES, ENDS, WORDS, Fact, Findings, Record
 
 _SOON_S = 130
 """News waits for up to a minute after the last message, and so do words after a close."""
+
+
+def _without_accents(text: str) -> str:
+    """An SMS drops the accents that its alphabet lacks."""
+    return "".join(c for c in unicodedata.normalize("NFD", text) if not unicodedata.combining(c))
 
 
 def _has_reached(r: Record, news: Fact, who: str, due: float) -> bool:
@@ -14,7 +21,7 @@ def _has_reached(r: Record, news: Fact, who: str, due: float) -> bool:
         return True
     if news.words:
         texts = r.sent(news.about, ALARMS | ENDS | WORDS, who, news.at, due)
-        return any(news.words in m.text for m in texts)
+        return any(_without_accents(news.words) in _without_accents(m.text) for m in texts)
     return bool(r.sent(news.about, ALARMS | CLOSURES, who, news.at, due))
 
 
