@@ -19,7 +19,10 @@ OWN_MEANINGS = {
     ("watch_journey", "silence_after"),
     ("watch_journey", "deviation_m"),
     ("watch_journey", "battery_floor"),
-    ("raise_sos", "silent"),
+    ("watch_journey", "expected_at"),
+    ("watch_journey", "check_in_every"),
+    ("watch_journey", "still_after"),
+    ("watch_journey", "route"),
 }
 """The arguments for which null differs from the default."""
 FUNCTIONS = cache._FUNCTIONS.replace("$1", "%s")

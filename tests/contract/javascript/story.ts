@@ -72,5 +72,9 @@ const route = routes.features[0]!.geometry;
 const watched = await robin.call("watch_journey", { journey_id, route, silence_after: null });
 assert.equal(watched.silence_after, null);
 await robin.call("replace_route", { journey_id, route });
-assert.equal((await robin.call("extend_watch", { journey_id, expected_at: null })).expected_at, null);
+// Null leaves the deadline to the server, and removes it only if the watch has check-ins.
+const unset = { journey_id, expected_at: null };
+assert.ok(Date.parse((await robin.call("extend_watch", unset)).expected_at ?? "") > Date.now());
+await robin.call("watch_journey", { journey_id, check_in_every: "30 minutes" });
+assert.equal((await robin.call("extend_watch", unset)).expected_at, null);
 assert.equal((await robin.call("set_walk_note", { journey_id, note: null })).note, null);

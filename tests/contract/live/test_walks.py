@@ -28,7 +28,9 @@ def seq(found: dict[str, object]) -> int:
 
 
 def call(town: Town, walk: Walk, function: str, **arguments: object) -> None:
-    httpx.post(town.api.rpc(function), json=arguments, headers=walk.headers).raise_for_status()
+    """Make a call with a new key, so that it is not taken for the repeat of an equal one."""
+    headers = walk.headers | {"Idempotency-Key": str(uuid.uuid4())}
+    httpx.post(town.api.rpc(function), json=arguments, headers=headers).raise_for_status()
 
 
 def by_link(share: dict[str, Any]) -> dict[str, str]:

@@ -35,6 +35,10 @@ PUSH = """(data) => new Promise((resolve) => {
   registration.showNotification = async (_, {silent, vibrate}) => resolve([silent, vibrate]);
   dispatchEvent(Object.assign(new PushEvent("push", {data}), {waitUntil: () => null}));
 })"""
+LOCATED = """
+select bool_and(is_silent and core.located_at(alert_id) is not null)
+from core.alerts where user_id = %s
+"""
 CALLS = """
 select coalesce(array_agg(e.content -> 'silent' = 'true' order by e.number), '{}')
 from core.alert_events as e inner join core.alerts as a using (alert_id)
@@ -150,9 +154,10 @@ async def test_a_late_position_and_the_red_button_keep_it_silent(town: Town, pho
     await phone.sign_in()
     await press_silently(phone)
     await phone.page.evaluate("findSatellites()")
-    await expect_calls(town, phone, True, True)
+    await asyncio.to_thread(eventually, lambda: town.one(LOCATED, phone.walker.person))
+    assert town.one(CALLS, phone.walker.person) == [True], "a position is no new call"
     await phone.tap(SOS)
-    await expect_calls(town, phone, True, True, True)
+    await expect_calls(town, phone, True, True)
     await expect(phone.page.locator("#help")).to_contain_text("This SOS is silent")
     await phone.check("silent-opened")
     await phone.tap("I am safe")
