@@ -91,7 +91,9 @@ test("positions back off while the server refuses them, but an SOS does not", as
   const [retries, paths, wait] = [[], [], setTimeout];
   t.mock.method(Math, "random", () => 0.99);
   t.mock.method(globalThis, "setTimeout", (run, ms) => (ms > 2000 && ms < 3000 ? [retries.push(run)] : wait(run, ms)));
-  const busy = new SafeRoute(url, { token, fetch: async (path) => paths.push(path) && new Response("", { status: 503 }) });
+  const refuse = async (path) => paths.push(path) && new Response("", { status: 503 });
+  // A round lasts 2 ms here instead of 3 s. The default storage may take longer to read its files, and two rounds would then merge.
+  const busy = new SafeRoute(url, { token, fetch: refuse, storage: memoryStorage() });
   async function attempts(name) {
     paths.length = 0;
     for (let round = 0; round < 30; round++) {
