@@ -129,7 +129,9 @@ def test_no_argument_retires_a_period_that_part_config_keeps(db, environment):
             db.execute(f"select partman.drop_partition_time('{POINTS}', {arguments})")
         assert rows(db)[0] == 3
     command = re.search("`saferoute ([^`]* --early)`", str(refusal.value))[1]
-    assert saferoute_here(*command.split()).returncode == 0
+    assert "add --yes" in saferoute_here(*command.split()).stderr
+    assert rows(db)[0] == 3
+    assert saferoute_here(*command.split(), "--yes").returncode == 0
     db.execute(configure(POINTS, "retention = '3 days'"))
     db.execute(f"select partman.drop_partition_time('{POINTS}', p_retention => '4 days')")
     assert rows(db)[0] == 0

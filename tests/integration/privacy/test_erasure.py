@@ -340,9 +340,10 @@ def test_invalid_requests_are_refused(town: Town, tmp_path: Path) -> None:
     assert_refused(town.run("erase", ANNA, "--yes", "--save", taken), "exists")
     assert_refused(town.run("receipt", taken), "neither the id of an erasure nor a receipt")
     assert_refused(town.run("receipt", ANNA), "no receipt")
-    done = town.run("erase", ANNA)
-    assert done.returncode == 1
-    assert "It cannot be undone" in done.stderr
+    # Nobody is asked to agree to a request that would then be refused.
+    assert_refused(town.run("erase", "anna"), "UUID")
+    assert_refused(town.run("erase", ANNA, "--save", taken), "exists")
+    assert_refused(town.run("erase", ANNA), "It cannot be undone", "add --yes")
     assert town.left() == sum(EVERYWHERE.values())
     with psycopg.connect(conninfo(town.db), autocommit=True) as other:
         key = "pg_advisory_lock(hashtextextended('saferoute upkeep', 0))"
