@@ -60,7 +60,8 @@ NOT_MEASURED = {
         core.call core.call_undone core.can_be_cast core.current_caller_id core.current_user_id
         core.fail core.has_zone core.key_owner_claims core.session_rule core.usable_arguments
         core.with_settings core.zoned_arguments core.live_api_keys core.note_api_key_used
-        core.lower_uuids core.null_means_default
+        core.lower_uuids core.null_means_default core.alert_code_digest
+        core.current_session_id core.present_state_query core.request_digest core.with_repeat_notice
     """,
 }
 

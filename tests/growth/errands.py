@@ -11,6 +11,10 @@ _TRIP = (LON, LAT, LON + 0.004, LAT + 0.002)
 _LINE = json.dumps({"type": "LineString", "coordinates": [_TRIP[:2], _TRIP[2:]]})
 _TILE = (16, 32405, 21883)
 _OTHER_HASH = "$argon2id$other"
+_REMEMBERED_CALL = """
+select r::text, k.digest::text from core.idempotency_keys as k
+inner join core.repeat_rules as r using (endpoint) where k.idempotency_key = 'supplied key'
+"""
 
 
 def open_up(town: MeteredTown) -> None:
@@ -101,6 +105,10 @@ def _services(town: MeteredTown, zoe: Walker) -> None:
     claims = json.dumps({"role": "authenticated", "sub": zoe.user_id})
     request = ("authenticated", False, claims, "POST", "/rpc/save_place", "{}", "saferoute_api")
     town.rehearse("core.call_once", "key", "save_place", *request, "select '{}', 1, 1", {})
+    # Without a key, the call is remembered, and its repeat is compared with her other calls.
+    town.run("core.call_once", "supplied key", "save_place", *request, "select '{}', 1, 1", {})
+    ((rule, digest),) = town.database.execute(_REMEMBERED_CALL)
+    assert town.run("core.judge_repeat", rule, digest, None, user_id=zoe.user_id) != "(,,f)"
     call = town.run("tasks.begin_outbound", "gemini", "", False, "10 s", "1 s", 5, 5, 1, 2)
     town.run("tasks.end_outbound", "gemini", "", call["call_id"], "failed", "HTTP 503")
     town.run("tasks.claim_reply_look", "twilio")
