@@ -10,13 +10,16 @@ import { make } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { askForFirstContact } from "./first-contact.js";
 import { outbox } from "./outbox.js";
+import { lastFix } from "./position.js";
 import { preference } from "./preferences.js";
 import { person } from "./session.js";
 import { findWalkElsewhere, takeUp, tracking } from "./tracking.js";
-import { inMinutes, WITHOUT_POSITIONS } from "./watch-changes.js";
+import { inMinutes, minutesAllowed, WITHOUT_POSITIONS } from "./watch-changes.js";
 import { wishes } from "./wishes.js";
 import { t } from "./words.js";
 
+/** A position of this age shows that the browser can locate her. */
+const RECENT_FIX_MS = 60000;
 /** The server takes this start to mean that the position is unknown. */
 const NOWHERE = { lon: 0, lat: 0 };
 
@@ -85,6 +88,8 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
     return;
   }
   const journey_id = crypto.randomUUID();
+  // The server expects positions from an app that names no deadline. With location blocked, their absence would raise a false alarm.
+  const routeDeadline = minutes === null && feature && !lastFix(RECENT_FIX_MS) ? inMinutes(minutesAllowed(feature)) : undefined;
   const walk = {
     journey_id,
     person: await person(),
@@ -92,11 +97,12 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
     line: feature?.geometry.coordinates ?? [],
     route: feature?.properties,
     watchBy,
+    routeDeadline,
     startedAt: now(),
   };
   const { lon, lat } = from ?? NOWHERE;
   await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
-  const expected_at = minutes === null ? undefined : inMinutes(minutes);
+  const expected_at = minutes === null ? routeDeadline : inMinutes(minutes);
   const checks = {
     expected_at,
     route: feature?.geometry,

@@ -30,6 +30,7 @@ import { isOutdated, walkOf } from "./watched-walk.js";
  * @property {boolean} [wasHere] Whether another device has taken the walk over from this page.
  * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
+ * @property {string | null} [routeDeadline] A deadline that the page named for the route. She did not choose it, so a new route moves it.
  * @property {number} [startedAt] When she tapped Start, if she did so on this device.
  * @property {string} [link]
  * @property {boolean} [linkShowsRoute]

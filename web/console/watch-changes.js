@@ -75,12 +75,13 @@ export async function setNote(note) {
  */
 export async function replaceRoute(feature, to, walking_speed_mps) {
   const watch = await currentWatch();
+  const isForOldRoute = Date.parse(watch.expected_at) === Date.parse(tracking.walk?.routeDeadline ?? "");
   // A time that she chose for a ride or for another destination says nothing about this route, and neither does one that has passed.
-  const needsNewTime = watch.is_riding || to !== tracking.walk?.to || minutesLeft(watch) === 0;
+  const needsNewTime = isForOldRoute || watch.is_riding || to !== tracking.walk?.to || minutesLeft(watch) === 0;
   // Null leaves the deadline to the server, but with check-ins it would remove the deadline.
   const expected_at = watch.check_in_every ? inMinutes(minutesAllowed(feature)) : null;
   await changeWatch("watch_journey", { route: feature.geometry, walking_speed_mps, ...(needsNewTime && { expected_at }) });
-  await changeWalk({ line: feature.geometry.coordinates, route: feature.properties, to });
+  await changeWalk({ line: feature.geometry.coordinates, route: feature.properties, to, routeDeadline: needsNewTime ? expected_at : null });
 }
 
 /** Go on without a route, which ends a ride. */

@@ -19,6 +19,7 @@ from tests.contract.pages.steps import (
     SOS,
     START,
     alerts,
+    leave_route,
     of_watch,
     position_at,
     set_out,
@@ -266,9 +267,7 @@ async def test_an_accidental_sos_tap_can_be_cancelled_before_anybody_is_alerted(
     assert alerts(town, phone) == ["cancelled"]
 
 
-async def test_with_location_blocked_the_walker_is_warned_and_silence_raises_no_alarm(
-    town: Town, phone: Phone
-) -> None:
+async def start_with_location_blocked(phone: Phone) -> None:
     page = phone.page
     await page.context.grant_permissions([])
     await phone.sign_in()
@@ -280,8 +279,32 @@ async def test_with_location_blocked_the_walker_is_warned_and_silence_raises_no_
     await page.get_by_label("Keep the screen on").check()
     await phone.tap("Start")
     await expect(page.locator("#watch-state")).to_contain_text("Location is blocked")
+
+
+async def test_with_location_blocked_the_walker_is_warned_and_silence_raises_no_alarm(
+    town: Town, phone: Phone
+) -> None:
+    await start_with_location_blocked(phone)
     sweep(town, 11)
     assert of_watch(town, phone, "state") == "active"
+    sweep(town, 30)
+    assert of_watch(town, phone, "reason") == "overdue"
+
+
+async def test_a_new_route_moves_the_deadline_of_a_walk_that_began_without_a_position(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    await start_with_location_blocked(phone)
+    due = of_watch(town, phone, "expected_at")
+    await page.context.grant_permissions(["geolocation"])
+    await phone.move(*START)
+    await page.reload()
+    await leave_route(town, phone)
+    async with page.expect_response("**/watch_journey"):
+        await phone.tap("New route")
+    assert of_watch(town, phone, "is_deadline_estimated")
+    assert of_watch(town, phone, "expected_at") != due
 
 
 @pytest.mark.parametrize("browser", ["chromium"], indirect=True)
