@@ -2,22 +2,26 @@ create or replace function core.mark_repeated_crimes(p_load core.crime_loads) re
 language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
 set enable_nestloop = 'off' -- The statistics lack the imported rows, so the planner may expect one row.
+set enable_mergejoin = 'off'
 set work_mem = '64MB'
 as $$
 declare
     v_marked bigint;
 begin
-    -- Most files use each id once, and need no sort.
-    if not exists (select from core.crime_candidates as c where c.action = 'loaded' and c.source_id not like '%#1') then
-        return;
-    end if;
-    with repeats as materialized (
+    -- Few ids occur twice in most files. Sorting all of 45,808 rows took 0.3 s.
+    with shared_ids as materialized (
+        select distinct rtrim(c.source_id, '0123456789') as stem
+        from core.crime_candidates as c
+        where c.action = 'loaded' and c.source_id not like '%#1'
+    ),
+    repeats as materialized (
         select n.line_number
         from (
             select c.line_number, row_number() over (
                 partition by c.source, core.incident_of(c) collate "C" order by length(c.source_id), c.source_id
             ) as nth
             from core.crime_candidates as c
+            inner join shared_ids as i on i.stem = rtrim(c.source_id, '0123456789')
             where c.action = 'loaded'
         ) as n
         where n.nth > 1
