@@ -7,12 +7,3 @@ add column if not exists newest_at timestamptz,
 add column if not exists is_proven boolean not null default false;
 
 alter table core.alert_settings add column if not exists compared_parts integer not null default 0;
-
--- Older releases get this type from sql/, complete.
-do $$
-begin
-    if to_regtype('core.possible_code') is not null then
-        alter type core.possible_code add attribute is_part boolean;
-    end if;
-end
-$$;

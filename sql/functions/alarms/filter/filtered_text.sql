@@ -6,7 +6,7 @@ begin
         return null;
     end if;
     p_text := core.without_links(p_text);
-    return core.masked(p_text, ops.recognised_codes(p_user_id, core.possible_codes(p_text)));
+    return core.masked(p_text, ops.recognised_codes(p_user_id, p_text, core.possible_codes(p_text)));
 end
 $$;
 

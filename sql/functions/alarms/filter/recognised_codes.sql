@@ -1,4 +1,4 @@
-create or replace function ops.recognised_codes(p_user_id uuid, p_numbers core.possible_code[])
+create or replace function ops.recognised_codes(p_user_id uuid, p_text text, p_numbers core.possible_code[])
 returns core.possible_code[]
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
@@ -28,10 +28,11 @@ begin
         v_settings.compared_parts := 0;
     end if;
     for v_number in
-        select n.digits, bool_and(n.is_part) as is_part
+        select n.digits, count(f.span) = 0 as is_part
         from unnest(p_numbers) with ordinality as n
+        left join unnest(core.free_numbers(p_text, p_numbers)) as f on f.span = n.span
         group by n.digits
-        order by bool_and(n.is_part), min(n.ordinality)
+        order by count(f.span) = 0, min(n.ordinality)
         limit c_per_text
     loop
         v_digest := core.alert_code_digest(v_settings.code_salt, v_number.digits);
@@ -62,8 +63,8 @@ begin
 end
 $$;
 
-comment on function ops.recognised_codes(uuid, core.possible_code[]) is
+comment on function ops.recognised_codes(uuid, text, core.possible_code[]) is
 'Returns those numbers in a locked walker''s text that are her codes. Once too many numbers of a day were none, it '
 'returns no more, so that whoever holds her phone cannot find a code by watching what is hidden. The duress code opens '
 'a hidden alert even then. It is SECURITY DEFINER because replies run as a role that may not check codes.';
-grant execute on function ops.recognised_codes(uuid, core.possible_code[]) to saferoute_api, saferoute_tasks;
+grant execute on function ops.recognised_codes(uuid, text, core.possible_code[]) to saferoute_api, saferoute_tasks;

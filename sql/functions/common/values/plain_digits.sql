@@ -12,4 +12,4 @@ $$;
 
 comment on function core.plain_digits(text) is
 'Replaces the digits of other scripts, in which phones may write numbers, with the ASCII digits 0 to 9.';
-grant execute on function core.plain_digits(text) to saferoute_api;
+grant execute on function core.plain_digits(text) to saferoute_api, saferoute_tasks;

@@ -5,13 +5,12 @@ as $$
 declare
     c_words_for_a_code constant text :=
         '(?i)\m(code|pin|c[oó]digo|cancel(ar|a)?|annuler?|abbrechen|abbruch)\M:?|कोड|रद्द';
-    v_numbers constant core.possible_code[] := array(select n from unnest(p_numbers) as n where not n.is_part);
     v_rest text;
 begin
-    if v_numbers = '{}' then
+    if p_numbers = '{}' then
         return false;
     end if;
-    v_rest := translate(core.masked(p_text, v_numbers), '*0123456789?"', '');
+    v_rest := translate(core.masked(p_text, p_numbers), '*0123456789?"', '');
     v_rest := regexp_replace(v_rest, c_words_for_a_code, '', 'g');
     return exists (
         select from unnest('{walker,contact}'::text[]) as s (sender)
@@ -21,6 +20,6 @@ end
 $$;
 
 comment on function core.has_bare_code(text, core.possible_code[]) is
-'Returns whether the numbers of a reply stand alone, beside good news, or beside a word such as "code" or "cancel". '
-'They are then meant as a code, even if it is mistyped.';
+'Returns whether the core.free_numbers of a reply stand alone, beside good news, or beside a word such as '
+'"code" or "cancel". They are then meant as a code, even if it is mistyped.';
 grant execute on function core.has_bare_code(text, core.possible_code[]) to saferoute_tasks;

@@ -5,12 +5,14 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_reply core.reply;
+    v_free core.possible_code[];
 begin
     v_reply.words := coalesce(core.own_words(p_text), '');
     v_reply.key := core.reply_key(v_reply.words);
     v_reply.codes := core.possible_codes(v_reply.words);
-    v_reply.has_bare_code := core.has_bare_code(v_reply.words, v_reply.codes);
-    v_reply.masked := core.masked(v_reply.words, array(select n from unnest(v_reply.codes) as n where not n.is_part));
+    v_free := core.free_numbers(v_reply.words, v_reply.codes);
+    v_reply.has_bare_code := core.has_bare_code(v_reply.words, v_free);
+    v_reply.masked := core.masked(v_reply.words, v_free);
     v_reply.readings := array(
         select core.read_words(w.words, s.sender, s.from_name, w.is_masked)
         from (

@@ -1,10 +1,8 @@
 do $$
 begin
     if to_regtype('core.possible_code') is null then
-        create type core.possible_code as (span int4range, digits text, is_part boolean);
+        create type core.possible_code as (span int4range, digits text);
     end if;
 end
 $$;
-comment on type core.possible_code is
-'A number of four to eight digits in a text, and the characters that it takes. is_part says that it seems to belong to '
-'a phone number, a position or a link.';
+comment on type core.possible_code is 'A number of four to eight digits in a text, and the characters that it takes.';
