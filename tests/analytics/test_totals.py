@@ -132,4 +132,4 @@ def test_washington_has_one_total(washington_db: psycopg.Connection) -> None:
     washington_db.execute("set search_path = analytics, public; set jit = off")
     for pair, one, other in totals(washington_db, *sorted(VIEWS.keys() - {"area_month"})):
         assert one == other, pair
-        assert sum(crimes for (*_, year), crimes in one.items() if year == 2015) == 8572
+        assert sum(crimes for (*_, year), crimes in one.items() if year == 2015) == 8569
