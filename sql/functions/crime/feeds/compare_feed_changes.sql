@@ -63,11 +63,11 @@ begin
     delete from core.crime_files as f where f.city_id = p_city_id and f.file_digest = p_file_digest;
     insert into core.crime_files (
         city_id, file_digest, read_at, is_day_first, has_hours, empty_clocks, notes, examples, placeholders, time_unit,
-        merges_repeats, left_out
+        left_out
     )
     select
         v_file.city_id, v_file.file_digest, v_file.read_at, v_file.is_day_first, v_file.has_hours, v_file.empty_clocks,
-        v_file.notes, v_file.examples, v_file.placeholders, v_file.time_unit, v_file.merges_repeats, v_file.left_out;
+        v_file.notes, v_file.examples, v_file.placeholders, v_file.time_unit, v_file.left_out;
     perform core.mark_private_crimes(v_load);
     perform core.match_crimes();
     if not core.follow_feed_corrections() then

@@ -8,7 +8,7 @@ as $$
 declare
     v_marked bigint;
 begin
-    -- Few ids occur twice in most files. Sorting all of 45,808 rows took 0.3 s.
+    -- Few ids occur twice in most files, so only their rows are sorted.
     with shared_ids as materialized (
         select distinct rtrim(c.source_id, '0123456789') as stem
         from core.crime_candidates as c
@@ -30,7 +30,7 @@ begin
     from repeats as r
     where r.line_number = c.line_number;
     get diagnostics v_marked = row_count;
-    update core.crime_files as f set merges_repeats = true, notes = f.notes || format(
+    update core.crime_files as f set notes = f.notes || format(
         '%s rows repeat the %s, time, place and kind of another, as in a list of victims. Each of these crimes counts once',
         v_marked, p_load.header[(p_load.columns ->> 'id')::integer]
     )

@@ -20,7 +20,6 @@ begin
     v_file.read_at := clock_timestamp();
     v_file.notes := '{}';
     v_file.examples := '{}';
-    v_file.merges_repeats := false;
     v_file.left_out := '{}';
 
     v_file.is_day_first := coalesce(
@@ -78,11 +77,11 @@ begin
 
     insert into core.crime_files (
         city_id, file_digest, read_at, is_day_first, has_hours, empty_clocks, notes, examples, placeholders, time_unit,
-        merges_repeats, left_out
+        left_out
     )
     select
         v_file.city_id, v_file.file_digest, v_file.read_at, v_file.is_day_first, v_file.has_hours, v_file.empty_clocks,
-        v_file.notes, v_file.examples, v_file.placeholders, v_file.time_unit, v_file.merges_repeats, v_file.left_out
+        v_file.notes, v_file.examples, v_file.placeholders, v_file.time_unit, v_file.left_out
     on conflict (city_id, file_digest) do update set
         read_at = excluded.read_at,
         is_day_first = excluded.is_day_first,
@@ -91,8 +90,7 @@ begin
         notes = excluded.notes,
         examples = excluded.examples,
         placeholders = excluded.placeholders,
-        time_unit = excluded.time_unit,
-        merges_repeats = excluded.merges_repeats;
+        time_unit = excluded.time_unit;
     return v_file;
 end
 $$;

@@ -89,7 +89,6 @@ create table if not exists core.crime_files (
     examples jsonb not null default '{}',
     placeholders jsonb,
     time_unit text,
-    merges_repeats boolean not null default false,
     left_out jsonb not null default '{}',
     primary key (city_id, file_digest)
 );
@@ -103,7 +102,6 @@ comment on column core.crime_files.notes is 'Notes for the operator on how the f
 comment on column core.crime_files.examples is 'Maps each rejection reason to the line number and value of the first row rejected for it.';
 comment on column core.crime_files.placeholders is 'The points whose rows were rejected (see core.crime_piles), as objects with lon, lat and category, and the file''s core.placeholder_marks; null if they were not recorded.';
 comment on column core.crime_files.time_unit is '"day" if the file''s hours are too doubtful to use, "month" if its days are too, and otherwise null (see core.judge_crime_times).';
-comment on column core.crime_files.merges_repeats is 'Whether the file has several rows for one crime (see core.mark_repeated_crimes).';
 comment on column core.crime_files.left_out is 'The number of rows that were neither loaded nor rejected, by reason: "no crime" or "repeat".';
 
 create table if not exists core.crime_rejects (
