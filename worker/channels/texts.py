@@ -63,12 +63,22 @@ def message(
     template: Mapping[str, str], parameters: Mapping[str, Any], channel: str, language: str
 ) -> tuple[str, str, str | None]:
     """Return a message's subject and text, and its text for a provider that takes no replies."""
+    if "{note}" in template["body"]:
+        parameters = {**parameters, "quoted_texts": _beside_the_note(parameters)}
     if channel != "sms":
         values = shown(parameters, language, is_spoken=channel == "voice")
         return rendered(template["subject"], values), rendered(template["body"], values), None
     body = template["body"]
     text, one_way = _sms(body, parameters, language), template.get("one_way_body", body)
     return "", text, text if one_way == body else _sms(one_way, parameters, language)
+
+
+def _beside_the_note(parameters: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return the texts that an e-mail must quote, although it has her whole note."""
+    note = parameters.get("note") or ""
+    return [
+        each for each in parameters.get("quoted_texts") or [] if not note.startswith(each["words"])
+    ]
 
 
 def _sms(template: str, parameters: Mapping[str, Any], language: str) -> str:

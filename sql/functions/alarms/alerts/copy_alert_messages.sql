@@ -5,9 +5,20 @@ as $$
 begin
     perform core.append_alert_event(p_to_id, 'replied', null, jsonb_build_object('message', m -> 'text', 'pressed_at', m -> 'at'))
     from json_array_elements(core.alert_messages(p_from_id)) as m;
+    perform core.append_alert_event(p_to_id, e.event, null, jsonb_build_object(
+        'text', e.content -> 'text', 'contact_id', r.contact_id,
+        'pressed_at', least((e.content ->> 'pressed_at')::timestamptz, e.at)
+    ))
+    from core.alert_events as e
+    inner join core.alert_recipients as r on r.alert_id = p_to_id and r.contact_id::text = e.content ->> 'contact_id'
+    where e.alert_id = p_from_id and e.event = 'contact_wrote' and not exists (
+        select from core.alert_events as k
+        where k.alert_id = p_to_id and k.content @> (e.content - array['pressed_at', 'is_news', 'by', 'repetition'])
+    )
+    order by e.number;
 end
 $$;
 
 comment on function core.copy_alert_messages(uuid, uuid) is
-'Adds the walker''s words from one alert to the page of another, for contacts who are sent only the other''s link.';
+'Adds the words of the walker and her contacts from one alert to the page of another, for contacts who are sent only the other''s link.';
 grant execute on function core.copy_alert_messages(uuid, uuid) to saferoute_api, saferoute_tasks;

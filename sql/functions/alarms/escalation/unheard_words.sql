@@ -4,11 +4,11 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- An answer on the page or in the app returns all the words so far.
+    -- An answer on the page or in the app returns all the words so far. But whoever closes the alert stops reading.
     v_seen_at constant timestamptz := (
         select max(e.at) from core.alert_events as e
         where e.alert_id = p_alert.alert_id and e.content ->> 'contact_id' = p_contact_id::text
-            and e.content ->> 'means' in ('link', 'app')
+            and e.content ->> 'means' in ('link', 'app') and e.event <> 'resolved'
     );
 begin
     return (

@@ -7,30 +7,28 @@ as $$
 declare
     v_alert constant core.alerts := core.lock_alert(p_question.alert_id);
     v_content constant jsonb := jsonb_build_object('contact_id', p_question.contact_id, 'means', p_means);
+    -- A key without a meaning has no event.
+    v_is_objection constant boolean := p_event is not distinct from 'not_safe'
+        and (v_alert.ended_at is null or ops.may_reopen(v_alert, p_question.contact_id));
     v_result text;
     v_is_news boolean;
     v_is_shown boolean;
     v_answer jsonb;
 begin
-    -- A key without a meaning has no event, and after a null, AND would still make the call.
-    if p_event is not distinct from 'not_safe'
-        and ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means, p_text is not null)
-    then
-        v_result := 'resumed';
-    end if;
     if p_text is not null then
         -- Only a person can tell whether words that we do not know are bad news.
-        v_is_news := v_result is null and not core.is_good_news(p_reading.meaning) and p_reading.meaning <> 'reaction'
+        v_is_news := v_is_objection or not core.is_good_news(p_reading.meaning) and p_reading.meaning <> 'reaction'
             and not (p_reading.is_courtesy or p_reading.is_refusal);
-        if p_question.state = 'waiting' or v_result = 'resumed'
+        if p_question.state = 'waiting'
             or v_is_news and p_question.kind = 'all_clear' and ops.may_reopen(v_alert, p_question.contact_id)
         then
-            -- The words with which he has alerted everybody again are the reason that they need.
-            v_is_shown := core.add_alert_text(
-                core.lock_alert(v_alert.alert_id), p_question.contact_id, p_text, v_is_news or v_result is not null,
-                p_at
-            );
+            v_is_shown := core.add_alert_text(v_alert, p_question.contact_id, p_text, v_is_news, p_at);
         end if;
+    end if;
+    -- His words come first, so that the messages which quote them count as having told them.
+    if v_is_objection then
+        perform ops.resume_alert(v_alert.alert_id, p_question.contact_id, p_means, p_text is not null);
+        v_result := 'resumed';
     end if;
 
     -- He may ring her next, whatever he has written.

@@ -25,9 +25,11 @@ begin
         bool_or(m.meaning in ('help', 'own_help')) as has_cry,
         max(upper(m.span) - lower(m.span)) filter (where m.meaning = 'own_help') as own_words,
         count(distinct n) filter (where m.meaning in ('own_help', 'plea', 'filler')) = v_length as says_no_more,
-        -- Two words, such as the NOT SAFE that we ask for, count only at the start.
-        bool_or(m.meaning = 'missing' and upper(m.span) - lower(m.span) >= 3 - (lower(m.span) = 1)::integer)
-            as is_missing
+        -- Two words, such as "no answer", count only at the start, unless they are also a cry, as NOT SAFE is.
+        bool_or(m.meaning = 'missing' and (
+            upper(m.span) - lower(m.span) >= 3 - (lower(m.span) = 1)::integer
+            or m.span in (select c.span from meant as c where c.meaning = 'help')
+        )) as is_missing
     into v_found
     from meant as m, generate_series(lower(m.span), upper(m.span) - 1) as n;
 

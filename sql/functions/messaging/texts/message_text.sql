@@ -29,8 +29,8 @@ begin
             from regexp_instr(v_body, '[.\u0964](?=\s)|$', 1, 1, 1) for 0
         );
     end if;
-    -- The quotes follow the first line, where a locked phone shows them. An e-mail may have her whole note instead.
-    if p_has_quotes and strpos(v_body, '{note}') = 0 then
+    -- The quotes follow the first line, where a locked phone shows them.
+    if p_has_quotes then
         v_body := case v_channel.texts_of
             when 'web_push' then e'{quotes}\n' || v_body
             else regexp_replace(v_body, '\n|$', e'\n{quotes}\n')

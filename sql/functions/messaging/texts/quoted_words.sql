@@ -40,21 +40,24 @@ begin
             'at', case when core.is_late(n.written_at, now()) then n.written_at end
         ) order by n.contact_id nulls first, n.number)
         from (
-            select w.* from written as w
+            -- A text may be cut to 20 characters, and a contact's name needs room too.
+            select w.*, sum(case when w.contact_id is null then least(length(w.words) + 5, 25) else 25 end) over (
+                -- "Hurry" and "thanks" must not crowd out the text that says what has happened.
+                order by w.contact_id is null desc, length(w.words) desc, w.number desc
+            ) as room
+            from written as w
             where w.is_new or not v_tells_end and (v_tells_words or w.contact_id is null)
                 -- Words that the contact has had must not take the room of new ones.
                 and not exists (select from written as o where o.is_new)
-            -- "Hurry" and "thanks" must not crowd out the text that says what has happened.
-            order by w.contact_id is null desc, length(w.words) desc, w.number desc
-            limit 4
         ) as n
+        where n.room <= 100
     );
 end
 $$;
 
 comment on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) is
-'Returns up to four texts that a claimed delivery passes on, with their authors, or null. The walker''s come first. '
-'They are the news that the channel has not carried, which for contacts'' words is that since p_told_until. If there '
-'is nothing new, an alarm repeats her earlier words. A contact''s all-clear quotes only what was written before '
-'it.';
+'Returns the texts that a claimed delivery passes on, with their authors, or null. There is room for four, or more '
+'short ones, and the walker''s come first. They are the news that the channel has not carried, which for contacts'' '
+'words is that since p_told_until. If there is nothing new, an alarm repeats her earlier words. A contact''s all-clear '
+'quotes only what was written before it.';
 grant execute on function core.quoted_words(core.alerts, core.alert_deliveries, timestamptz) to saferoute_tasks;
