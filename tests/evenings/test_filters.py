@@ -1,5 +1,6 @@
 """A text loses only what we have recognised as a code, a private link or our own words."""
 
+import re
 from random import Random
 from urllib.parse import quote
 
@@ -132,6 +133,11 @@ def write(family, way, text):
     return page["walk_note"] if way == "note" else page["messages"][-1]["text"]
 
 
+def write_line(family, way, text):
+    """Return only the last line of what is shown, because the page joins her notes."""
+    return write(family, way, text).splitlines()[-1]
+
+
 @pytest.mark.parametrize("way", ["sms", "sos", "note"])
 @pytest.mark.parametrize("seed", range(16))
 def test_either_code_is_found_among_other_numbers_signs_and_words(server, way, seed):
@@ -146,6 +152,121 @@ def test_either_code_is_found_among_other_numbers_signs_and_words(server, way, s
     news = read_by("Mum", family.wait(1.2))
     assert code not in news.replace("#", " ").split()
     assert ("forced" in news) == (code == DURESS_CODE)
+
+
+def alarmed_family(server):
+    """Return a family during an SOS. Her cancel code is 4711, and her duress code 9035."""
+    family = Family(server, code=True)
+    family.ana.sets_out(locked=True, minutes=30)
+    family.sos()
+    change_codes(family, CANCEL_CODE, cancel_code="4711", duress_code="9035")
+    return family
+
+
+def change_codes(family, current_code, **codes):
+    assert family.ana.rpc("set_alert_settings", current_code=current_code, **codes)["has_code"]
+
+
+def keycaps(digits):
+    return "".join(f"{each}\ufe0f\u20e3" for each in digits)
+
+
+@pytest.mark.parametrize("way", ["sms", "sos", "note"])
+@pytest.mark.parametrize("seed", range(16))
+def test_either_code_is_found_in_groups_beside_other_numbers(server, way, seed):
+    chance, family = Random(f"groups {way} {seed}"), alarmed_family(server)
+    code = ("4711", "9035")[seed % 2]
+    groups = chance.choice(([code[:2], code[2:]], list(code), list(map(keycaps, code))))
+    written = chance.choice((" ", " ", "  ", ", ", "-", " - ", "\n", "\u00a0")).join(groups)
+    pieces = [*chance.sample((*NEIGHBOURS, "10 mins", "5 min"), chance.randint(1, 3)), "{}"]
+    chance.shuffle(pieces)
+    form = pieces[0] + "".join(chance.choice((" ", " ", ", ", "\n")) + each for each in pieces[1:])
+    assert write(family, way, form.format(written)) == form.format("****")
+    assert ("forced" in read_by("Mum", family.wait(1.2))) == (code == "9035")
+
+
+@pytest.mark.parametrize("code", ["4711", "9035"])
+@pytest.mark.parametrize(
+    "form",
+    [
+        "ok <{} {}> 10 mins", "im ok <{} {}> 5 min", "ok <{} {}> 23:15", "23:15 <{} {}>",
+        "+44 7700 900123 <{} {}>", "06 12 34 56 78 <{} {}>", "its <{}  {}>", "its <{}, {}>",
+        "its <{}:{}>", "its <{keycaps}> ok", "bus 12 <{} {}> 10 15 min",
+        "ring 06 {} {} 22 33", "ring +33 6 12 34 {} {}", "at 51.{}, {}.23", "at {}.{}, 8.54",
+        "at N{} {}.234 E8 32.100",
+    ],
+)  # fmt: skip
+def test_groups_are_a_code_unless_they_belong_to_a_phone_number_or_position(server, form, code):
+    family = alarmed_family(server)
+    text = form.format(code[:2], code[2:], keycaps=keycaps(code))
+    assert shown(family, family.ana, re.sub("[<>]", "", text)) == re.sub("<.*>", "****", text)
+    assert ("forced" in read_by("Mum", family.wait(1.2))) == (code == "9035" and "<" in form)
+
+
+@pytest.mark.parametrize("way", ["sms", "sos", "note"])
+def test_a_repeated_number_counts_once(server, way):
+    family = alarmed_family(server)
+    for n in range(13):
+        write(family, way, f"taxi 8842 flat 1204 at 38.90722,-77.03687 in 10 15 or 20 25 help {n}")
+    assert write_line(family, way, "it is 4711") == "it is ****"
+    assert write_line(family, way, "it is 47 11") == "it is ****"
+    assert write_line(family, way, "flat 3,4711") == "flat 3,****"
+
+
+def test_groups_have_a_limit_of_their_own(server):
+    family = alarmed_family(server)
+    for n in range(24):
+        family.text(family.ana, f"bus 50 {10 + n}")
+    assert shown(family, family.ana, "it is 47 11") == "it is 47 11"
+    assert shown(family, family.ana, "it is 4711") == "it is ****"
+
+
+def test_a_code_that_was_hidden_before_cannot_be_found_past_the_limit(server):
+    family = alarmed_family(server)
+    family.text(family.ana, "4711 at " + ", ".join(map(str, range(5000, 5008))))
+    assert shown(family, family.ana, "is it 4711") == "is it 4711"
+
+
+def compared_digests(family):
+    query = "select sum(cardinality(compared_digests)) from core.alert_settings"
+    return family.server.run(query)[0]
+
+
+def test_new_codes_erase_the_compared_numbers_but_allow_no_more_guesses(server):
+    family = alarmed_family(server)
+    family.text(family.ana, "at " + " or ".join(map(str, range(5000, 5008))))
+    assert compared_digests(family) == 8
+    change_codes(family, "9035", cancel_code="6000")
+    assert compared_digests(family) == 0
+    assert shown(family, family.ana, "is it 4711") == "is it 4711"
+
+
+def test_the_compared_numbers_are_erased_after_their_day(server):
+    family = Family(server, code=True)
+    family.text(family.ana, "taxi 8842")
+    for hours, kept in ((0, 1), (24, 0)):
+        server.now += 3600 * hours
+        server.run("select ops.expire(10, 'compared_numbers')")
+        assert compared_digests(family) == kept
+
+
+def test_a_reset_of_her_codes_erases_the_compared_numbers(server):
+    family = Family(server, code=True)
+    family.text(family.ana, "taxi 8842")
+    assert compared_digests(family) == 1
+    family.ana.rpc("start_code_reset")
+    server.run("select core.reset_due_codes(now() + interval '25 hours', 10)")
+    assert compared_digests(family) == 0
+
+
+@pytest.mark.parametrize("way", ["sms", "sos", "note"])
+@pytest.mark.parametrize("gap", ["\n", "\r\n", " ", "\r\n    ", "\n> ", "=\r\n", "\u200b"])
+def test_a_private_link_is_removed_wherever_it_is_split(family, way, gap):
+    family.ana.sets_out(locked=True, minutes=30)
+    token = next(m.token for m in family.sos() if m.to == "Mum")
+    for at in (1, 19, 20, 30, 42):
+        link = f"https://walk.example/alert#{token[:at]}{gap}{token[at:]}"
+        assert write_line(family, way, f"see {link} knife {at}") == f"see … knife {at}"
 
 
 @pytest.mark.parametrize("way", ["sms", "sos", "note"])

@@ -22,7 +22,7 @@ begin
         -- holds the phone could end a hidden alert, and the contacts would be told that all is well.
         update core.alert_settings as s set
             countdown_s = 0, cancel_code_digest = null, duress_code_digest = null, wrong_codes = 0, wrong_code_at = null,
-            reset_due_at = null, changed_at = now(), is_reset_held = true,
+            reset_due_at = null, changed_at = now(), is_reset_held = true, compared_digests = '{}',
             kept_countdown_s = case when s.kept_cancel_digest is null then s.countdown_s else s.kept_countdown_s end,
             kept_duress_digest = case when s.kept_cancel_digest is null then s.duress_code_digest else s.kept_duress_digest end,
             kept_cancel_digest = coalesce(s.kept_cancel_digest, s.cancel_code_digest)

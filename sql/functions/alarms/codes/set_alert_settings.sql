@@ -61,6 +61,8 @@ begin
         cancel_code_digest = v_new.cancel_code_digest, duress_code_digest = v_new.duress_code_digest,
         kept_countdown_s = v_new.kept_countdown_s, kept_cancel_digest = v_new.kept_cancel_digest,
         kept_duress_digest = v_new.kept_duress_digest, kept_guesses = v_new.kept_guesses,
+        -- The day's counts stay. Otherwise each change with the duress code would allow more guesses at the real code.
+        compared_digests = case when coalesce(p_cancel_code, p_duress_code) is null then s.compared_digests else '{}' end,
         reset_due_at = case when p_cancel_code is null then s.reset_due_at end
     where s.user_id = p_user_id;
     return core.my_alert_settings(p_user_id);

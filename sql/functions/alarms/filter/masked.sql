@@ -4,18 +4,15 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_span int4range;
-    v_masked int4range := 'empty';
 begin
     -- From right to left, the places of the remaining codes stay valid.
-    for v_span in select c.span from unnest(p_codes) as c order by upper(c.span) desc, lower(c.span) asc loop
-        continue when v_span <@ v_masked;
+    for v_span in select s from unnest((select range_agg(c.span) from unnest(p_codes) as c)) as s order by s desc loop
         p_text := overlay(p_text placing '****' from lower(v_span) for upper(v_span) - lower(v_span));
-        v_masked := v_span;
     end loop;
     return p_text;
 end
 $$;
 
 comment on function core.masked(text, core.possible_code[]) is
-'Returns a text with **** in place of each of these codes. A group of digits is masked once, as a whole.';
+'Returns a text with **** in place of each of these codes. Codes that overlap are masked once, as a whole.';
 grant execute on function core.masked(text, core.possible_code[]) to saferoute_api, saferoute_tasks;

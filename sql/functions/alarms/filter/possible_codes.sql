@@ -11,17 +11,15 @@ begin
         return '{}';
     end if;
     return array(
-        select (m.span, d.digits)::core.possible_code
-        from unnest(array['[0-9]+', '[0-9]+(?:[ .,/-][0-9]+)+']) with ordinality as f (pattern, nth)
-        cross join core.matches_in(v_copy, f.pattern) as m
-        cross join translate(m.found, ' .,/-', '') as d (digits)
-        where length(d.digits) between 4 and 8
-        order by f.nth, m.nth
-    );
+        select (r.span, r.digits)::core.possible_code
+        from core.digit_runs(v_copy) as r
+        where length(r.digits) between 4 and 8
+        order by r.nth
+    ) || core.digit_groupings(v_copy);
 end
 $$;
 
 comment on function core.possible_codes(text) is
 'Returns the numbers of a text that could be codes: first each whole run of digits, wherever it stands, and then the '
-'digits in groups, such as "47 11".';
+'core.digit_groupings, such as "47 11", which may overlap.';
 grant execute on function core.possible_codes(text) to saferoute_api, saferoute_tasks;

@@ -6,9 +6,14 @@ as $$
 declare
     -- Each comparison holds her lock for up to 10 ms.
     c_per_text constant integer := 12;
-    c_daily_numbers constant integer := 8;
-    -- The parts of positions and phone numbers are counted apart, so that they do not use up the others' limit.
-    c_daily_parts constant integer := 24;
+    -- Whole numbers, the parts of positions and phone numbers, and groupings each have a daily limit, so that the
+    -- last two do not use up that of the first. These constants are their places in c_daily_limits and v_counts.
+    c_number constant integer := 1;
+    c_part constant integer := 2;
+    c_grouping constant integer := 3;
+    c_daily_limits constant integer[] := '{8,24,24}';
+    v_counts integer[] := '{0,0,0}';
+    v_compared bytea[] := '{}';
     v_settings core.alert_settings;
     v_number record;
     v_digest bytea;
@@ -23,38 +28,37 @@ begin
     if not found then
         return '{}';
     end if;
-    if v_settings.compared_on is distinct from now()::date then
-        v_settings.compared_numbers := 0;
-        v_settings.compared_parts := 0;
+    if v_settings.compared_on = now()::date then
+        v_counts := array[v_settings.compared_numbers, v_settings.compared_parts, v_settings.compared_groupings];
+        v_compared := v_settings.compared_digests;
     end if;
     for v_number in
-        select n.digits, count(f.span) = 0 as is_part
+        select
+            n.digits,
+            min(case when r.span is null then c_grouping when f.span is null then c_part else c_number end) as kind
         from unnest(p_numbers) with ordinality as n
+        left join core.digit_runs(core.plain_digits(p_text)) as r on r.span = n.span
         left join unnest(core.free_numbers(p_text, p_numbers)) as f on f.span = n.span
         group by n.digits
-        order by count(f.span) = 0, min(n.ordinality)
+        order by kind, min(n.ordinality)
         limit c_per_text
     loop
         v_digest := core.alert_code_digest(v_settings.code_salt, v_number.digits);
         v_is_duress := v_is_duress or v_digest in (v_settings.duress_code_digest, v_settings.kept_duress_digest);
-        continue when case
-            when v_number.is_part then v_settings.compared_parts >= c_daily_parts
-            else v_settings.compared_numbers >= c_daily_numbers
-        end;
+        continue when v_counts[v_number.kind] >= c_daily_limits[v_number.kind];
         if v_digest in (
             v_settings.cancel_code_digest, v_settings.duress_code_digest,
             v_settings.kept_cancel_digest, v_settings.kept_duress_digest
         ) then
             v_codes := v_codes || v_number.digits;
-        elsif v_number.is_part then
-            v_settings.compared_parts := v_settings.compared_parts + 1;
-        else
-            v_settings.compared_numbers := v_settings.compared_numbers + 1;
+        elsif v_digest <> all(v_compared) then
+            v_compared := v_compared || v_digest;
+            v_counts[v_number.kind] := v_counts[v_number.kind] + 1;
         end if;
     end loop;
     update core.alert_settings as s set
-        compared_numbers = v_settings.compared_numbers, compared_parts = v_settings.compared_parts,
-        compared_on = now()::date
+        compared_numbers = v_counts[c_number], compared_parts = v_counts[c_part],
+        compared_groupings = v_counts[c_grouping], compared_digests = v_compared, compared_on = now()::date
     where s.user_id = p_user_id;
     if v_is_duress then
         perform core.raise_hidden_alert(p_user_id, null);
@@ -64,7 +68,7 @@ end
 $$;
 
 comment on function ops.recognised_codes(uuid, text, core.possible_code[]) is
-'Returns those numbers in a locked walker''s text that are her codes. Once too many numbers of a day were none, it '
-'returns no more, so that whoever holds her phone cannot find a code by watching what is hidden. The duress code opens '
-'a hidden alert even then. It is SECURITY DEFINER because replies run as a role that may not check codes.';
+'Returns those numbers in a locked walker''s text that are her codes. Once too many different numbers of a day were '
+'none, it returns no more, so that whoever holds her phone cannot find a code by watching what is hidden. The duress '
+'code opens a hidden alert even then. It is SECURITY DEFINER because replies run as a role that may not check codes.';
 grant execute on function ops.recognised_codes(uuid, text, core.possible_code[]) to saferoute_api, saferoute_tasks;

@@ -9,31 +9,41 @@ declare
         '|(https?://\S*#|(?<![^\s("“#]))[\w-]{43}(?![\w-])';
     c_token_length constant integer := 43;
     c_most_gaps constant integer := 4;
+    -- A mail program that breaks a line may also end it with =, or begin the next with >.
+    c_gap constant text := '[\s=>\u00AD\u200B]';
+    v_tokens text[] := '{}';
+    v_token text;
     v_written text;
 begin
     -- A token with that many gaps still has a piece of nine characters. Most texts have none, and need no search.
     if p_text !~ '[\w-]{9}' or length(p_text) < 20 then
         return p_text;
     end if;
-    p_text := regexp_replace(p_text, c_private_link, '…', 'g');
-    if p_text !~ '(?:[\w-]\s*){43}' then
-        return p_text;
-    end if;
-    -- A token in any other form, or one that a space or a line break has split, is known only by looking it up.
-    for v_written in
-        select substr(p_text, w.first_at::integer, (w.last_at - w.first_at + 1)::integer)
+    -- A token in an unusual form, or one that is split, is known only by looking it up. We join it first, because
+    -- c_private_link would take its first piece for a link that is cut short, and leave the rest.
+    for v_token, v_written in
+        select w.token, substr(p_text, w.first_at::integer, (w.last_at - w.first_at + 1)::integer)
         from (
-            select s.nth as first_at, max(s.nth) over ahead as last_at, string_agg(s.sign, '') over ahead as token
-            from string_to_table(p_text, null) with ordinality as s (sign, nth)
-            where s.sign !~ '\s'
+            select
+                s.nth as first_at, max(s.nth) over ahead as last_at, string_agg(s.sign, '') over ahead as token,
+                sum(s.is_after_gap::integer) over ahead - s.is_after_gap::integer as gaps
+            from (
+                select t.sign, t.nth, t.nth - lag(t.nth, 1, t.nth) over (order by t.nth) > 1 as is_after_gap
+                from string_to_table(p_text, null) with ordinality as t (sign, nth)
+                where t.sign !~ c_gap
+            ) as s
             window ahead as (order by s.nth rows between current row and c_token_length - 1 following)
         ) as w
-        where case
-            when w.last_at - w.first_at < c_token_length + c_most_gaps and w.token ~ '^[A-Za-z0-9_-]{43}$'
-                then ops.is_link_token(w.token)
+        where regexp_replace(p_text, c_gap, '', 'g') ~ '[\w-]{43}' and case
+            when w.gaps <= c_most_gaps and w.token ~ '^[A-Za-z0-9_-]{43}$' then ops.is_link_token(w.token)
         end
     loop
-        p_text := replace(p_text, v_written, '…');
+        p_text := replace(p_text, v_written, v_token);
+        v_tokens := v_tokens || v_token;
+    end loop;
+    p_text := regexp_replace(p_text, c_private_link, '…', 'g');
+    foreach v_token in array v_tokens loop
+        p_text := replace(p_text, v_token, '…');
     end loop;
     return p_text;
 end

@@ -60,6 +60,12 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= ops.believed_now()'),
 ('trackers', '{core.trackers}', 'Tracker apps, and when each was last heard', '90 days', 'after the person has removed them', 'revoked_at < $1');
 
+-- Workers erase only one column of these rows.
+insert into core.retentions (name, relations, description, counted, due_when, expire_with) values (
+    'compared_numbers', '{core.alert_settings}', 'Hashes of the numbers in a walker''s texts that were compared with her codes',
+    'until the end of the day', 'compared_digests <> ''{}'' and compared_on < ops.believed_now()::date', 'expire_compared_numbers'
+);
+
 -- ops.expire does not delete these. They last until somebody deletes them, or they are outside the database.
 insert into core.retentions (name, relations, description, kept_for, counted) values
 (
