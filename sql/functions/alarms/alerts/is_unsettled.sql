@@ -9,4 +9,4 @@ comment on function core.is_unsettled(timestamptz, timestamptz) is
 'core.alerts, because some roles may not read the others. The function sets no search_path, so that PostgreSQL can '
 'inline it.';
 grant execute on function core.is_unsettled(timestamptz, timestamptz)
-to saferoute_api, saferoute_tasks, saferoute_live, operator;
+to saferoute_api, saferoute_tasks, saferoute_ingest, saferoute_live, operator;

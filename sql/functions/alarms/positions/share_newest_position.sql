@@ -21,15 +21,21 @@ begin
             limit 4
         ),
         best as (
-            select p.* from newest as o, core.alert_point(o.alert, false) as p
+            select p.*, (o.alert).ended_at is not null as is_of_closed
+            -- Read a closed alert as if it were open, because core.alert_point would give only its call's position.
+            from newest as o, core.alert_point(jsonb_populate_record(o.alert, '{"ended_at": null}'), false) as p
             where p.geom is not null and not core.is_only_start(o.alert, p)
-            order by p.recorded_at desc
+            order by p.recorded_at desc, is_of_closed desc
             limit 1
         )
         select core.offer_alert_position(a.alert, n.recorded_at, n.geom, n.accuracy_m, n.battery_pct, '-infinity')
         from newest as a, best as n
         where (a.alert).ended_at is null
-            and n.recorded_at > coalesce((a.alert).position_at, (a.alert).raised_at - interval '10 minutes')
+            and coalesce(
+                n.recorded_at > (a.alert).position_at,
+                -- An alert that is still open may be about another incident, so its old position would mislead.
+                n.is_of_closed or n.recorded_at > (a.alert).raised_at - interval '10 minutes'
+            )
     ) as offered;
 end
 $$;

@@ -65,8 +65,8 @@ begin
         select from core.alert_recipients as k where k.alert_id = v_held_id and k.contact_id = c.contact_id
     ));
     perform core.copy_alert_messages(b.alert_id, v_alert.alert_id) from unnest(v_earlier) as b;
-    -- A new alert with a position of its own needs no other, and an SOS must not wait for the search.
-    if p_position_from is distinct from 'app' then
+    -- A new alert with a fresh position of its own needs no other, and an SOS must not wait for the search.
+    if p_position_from is distinct from 'app' or not core.is_punctual(p_call.position_at, p_call.raised_at) then
         perform core.share_newest_position(p_call.user_id);
     end if;
     -- A person has one emergency. A hidden alert leaves the closed one alone, because the change would give it away.

@@ -27,7 +27,7 @@ begin
         select l.geom, l.recorded_at, l.recorded_at, l.accuracy_m from core.live_positions as l where l.journey_id = p_journey_id
         union all
         select a.geom, a.position_at, greatest(a.position_at, a.raised_at), a.accuracy_m from core.alerts as a
-        where a.user_id = p_tracker.user_id and a.ended_at is null and a.cause = 'sos'
+        where a.user_id = p_tracker.user_id and core.is_unsettled(a.ended_at, a.provisional_until) and a.cause = 'sos'
             and not exists (select from core.contradicted_alerts as c where c.alert_id = a.alert_id offset 0)
             -- She can see which positions her walk has taken, so a hidden alert must not decide that.
             and (p_journey_id is null or exists (select from core.shown_open_alerts as o where o.alert_id = a.alert_id))

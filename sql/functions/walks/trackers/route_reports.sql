@@ -33,7 +33,7 @@ begin
             select i.tracker_id, i.user_id, i.format, i as tracker
             from core.trackers as i where i.digest = r.digest offset 0
         ) as t on true
-        -- Find the owner's open alert. A key that was removed during the alert still serves that alert.
+        -- Find the owner's unsettled alert. A key that was removed during the alert still serves that alert.
         left join lateral (
             select o.*
             from (
@@ -41,7 +41,11 @@ begin
                 union all
                 select i.user_id, i.revoked_at from core.trackers as i where t.user_id is null and i.removed_digest = r.digest
             ) as o
-            where exists (select from core.alerts as a where a.user_id = o.user_id and a.ended_at is null offset 0)
+            where exists (
+                select from core.alerts as a
+                where a.user_id = o.user_id and core.is_unsettled(a.ended_at, a.provisional_until)
+                offset 0
+            )
             limit 1
         ) as f on true
         left join lateral core.tracked_journey(t.user_id) as j on true
@@ -101,6 +105,6 @@ end
 $$;
 
 comment on function core.route_reports(bytea[], text[], boolean[], json) is
-'Assigns the messages of tracker apps to journeys, corrects their times (core.retimed_points), and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points too (core.add_alert_positions). Neither gets those of a tracker that is not with her (core.is_with_walker). All other points are discarded, not quarantined.';
+'Assigns the messages of tracker apps to journeys, corrects their times (core.retimed_points), and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An unsettled alert gets the points too (core.add_alert_positions). Neither gets those of a tracker that is not with her (core.is_with_walker). All other points are discarded, not quarantined.';
 alter function core.route_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
 grant execute on function core.route_reports(bytea[], text[], boolean[], json) to authenticator;

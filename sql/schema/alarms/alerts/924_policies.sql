@@ -85,9 +85,10 @@ using (exists (
 drop policy if exists every_row on core.owed_messages;
 create policy every_row on core.owed_messages to saferoute_tasks using (true);
 
--- The ingest role adds positions to open alerts.
+-- The ingest role adds positions to open alerts, and to those that can still be reopened.
 drop policy if exists followed on core.alerts;
-create policy followed on core.alerts for select to saferoute_ingest using (ended_at is null);
+create policy followed on core.alerts for select to saferoute_ingest
+using (core.is_unsettled(ended_at, provisional_until));
 drop policy if exists followed on core.alert_positions;
 create policy followed on core.alert_positions for insert to saferoute_ingest with check (true);
 

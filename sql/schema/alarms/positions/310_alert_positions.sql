@@ -9,7 +9,7 @@ create table if not exists core.alert_positions (
     received_at timestamptz not null default now(),
     primary key (alert_id, recorded_at)
 );
-comment on table core.alert_positions is 'The positions that a walker''s apps and trackers sent while an alert was open. They are deleted within minutes of the alert''s end.';
+comment on table core.alert_positions is 'The positions that a walker''s apps and trackers sent while an alert was open or could be reopened. They are deleted within minutes of its final end.';
 comment on column core.alert_positions.alert_id is 'The alert.';
 comment on column core.alert_positions.recorded_at is 'When the position was recorded, by the phone''s clock, but no later than received_at.';
 comment on column core.alert_positions.user_id is 'The walker.';
@@ -21,7 +21,7 @@ create index if not exists alert_positions_user on core.alert_positions (user_id
 grant select, insert on core.alert_positions to saferoute_api;
 grant insert on core.alert_positions to saferoute_ingest;
 grant select, insert on core.alert_positions to saferoute_tasks;
-grant select (ended_at, position_at) on core.alerts to saferoute_ingest;
+grant select (ended_at, provisional_until, position_at) on core.alerts to saferoute_ingest;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, shown_as) values
 ('core.alert_positions', 'user_id', 57, null, 'Positions that your phone has sent during an alert that is still open.', 'shown_alert_positions')
