@@ -108,3 +108,78 @@ def test_another_phone_does_not_get_the_correction(family):
     [message] = (m for m in other.press(70, age=1200) if m.to == "Bea")
     assert message.says_at == pytest.approx(message.at - 1200, abs=2)
     assert shown(family)[0] == 40
+
+
+def press_without_a_time(family, metres):
+    family.ana.rpc("raise_sos", "phone", **degrees(complex(metres)))
+    family.wait(0.05)
+
+
+def send_along(device, places, every_s=5, age=0):
+    for metres in places:
+        device.send(metres, age)
+        device.family.wait(every_s / 60)
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize(("after_s", "every_s"), [(0, 5), (0, 10), (180, 10)])
+def test_a_queue_from_elsewhere_is_not_taken_for_a_slow_clock(family, kind, after_s, every_s):
+    device = Device(family, kind)
+    press_without_a_time(family, 440)
+    pressed_at = family.server.now
+    family.wait(after_s / 60)
+    send_along(device, range(0, 430, 14), every_s, age=1200)  # It ends close to the SOS.
+    assert shown(family) == (440, pytest.approx(family.server.now - pressed_at, abs=5))
+
+
+def test_a_trackers_queue_does_not_replace_a_punctual_sos_of_the_app(family):
+    Device(family, "no walk").press(440)
+    send_along(Device(family, "tracker", name="pocket"), range(0, 140, 7), age=1200)
+    assert shown(family)[0] == 440
+
+
+def test_an_sos_shows_that_a_learnt_correction_came_from_a_queue(family):
+    tracker = Device(family, "tracker", name="pocket")
+    send_along(tracker, range(0, 70, 7), age=1200)
+    press_without_a_time(family, 500)
+    send_along(tracker, range(70, 210, 7), age=1200)
+    assert shown(family)[0] == 500
+
+
+@pytest.mark.parametrize("kind", ["no walk", "tracker"])
+def test_a_queue_that_began_after_the_sos_keeps_its_age(family, kind):
+    press_without_a_time(family, 0)
+    family.wait(5)
+    send_along(Device(family, kind), range(0, 71, 7), age=290)
+    assert shown(family) == (70, pytest.approx(295, abs=2))
+
+
+def test_a_queue_from_the_place_of_the_sos_does_not_replace_live_positions(family):
+    phone, tracker = Device(family, "no walk"), Device(family, "tracker", name="pocket")
+    phone.press(0)
+    for metres in range(60, 301, 60):
+        phone.send(metres)
+        send_along(tracker, [0] * 6, age=1200)
+    assert shown(family)[0] == 300
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("has_time", [False, True])
+@pytest.mark.parametrize("step_m", [7, 60])
+def test_a_slow_clock_is_learnt_during_an_sos(family, kind, has_time, step_m):
+    device = Device(family, kind, -1200)
+    if has_time:
+        device.press(0)
+    else:
+        press_without_a_time(family, 0)
+    send_along(device, range(step_m, 13 * step_m, step_m))
+    assert shown(family) == (12 * step_m, pytest.approx(5, abs=2))
+
+
+def test_a_further_press_shows_that_a_doubted_clock_is_slow(family):
+    device = Device(family, "no walk", -1200)
+    press_without_a_time(family, 0)
+    send_along(device, range(400, 470, 7))
+    press_without_a_time(family, 470)
+    send_along(device, range(470, 541, 7))
+    assert shown(family) == (540, pytest.approx(5, abs=2))

@@ -8,6 +8,8 @@ declare
     v_is_followed constant boolean := exists (select from core.phone_clocks as c where c.source_id = p_source_id);
     v_readable json := p_points;
     v_newest_at timestamptz;
+    v_newest record;
+    v_geom geometry;
     v_correction interval;
 begin
     begin
@@ -16,12 +18,13 @@ begin
         if not (v_is_followed or core.is_clock_in_doubt(v_newest_at, p_now, p_queued)) then
             return p_points;
         end if;
-        select max(p.recorded_at) into v_newest_at from core.read_points(p_points) as p;
+        select p.* into v_newest from core.read_points(p_points) as p order by p.recorded_at desc nulls last limit 1;
     exception when data_exception then
         v_readable := (core.readable_points(p_points)).readable;
-        select max(p.recorded_at) into v_newest_at from core.read_points(v_readable) as p;
+        select p.* into v_newest from core.read_points(v_readable) as p order by p.recorded_at desc nulls last limit 1;
     end;
-    -- A punctual call for help has shown that this clock is right.
+    v_newest_at := v_newest.recorded_at;
+    -- A punctual call for help, or core.is_queue, has shown that this device's late positions are a queue.
     if exists (
         select from core.phone_clocks as c inner join core.alerts as a on c.user_id = a.user_id
         where c.user_id = p_user_id and c.device_id = p_device_id and c.is_proven
@@ -32,7 +35,12 @@ begin
     if v_newest_at is null or not (v_is_followed or core.is_clock_in_doubt(v_newest_at, p_now, p_queued)) then
         return p_points;
     end if;
-    v_correction := core.follow_clock(p_user_id, p_source_id, v_newest_at, p_now, p_queued, p_device_id);
+    if core.is_place(v_newest.lon, v_newest.lat) and core.position_quality(v_newest.accuracy_m) <> 'invalid' then
+        v_geom := st_point(v_newest.lon, v_newest.lat, 4326);
+    end if;
+    v_correction := core.follow_clock(
+        p_user_id, p_source_id, v_newest_at, p_now, p_queued, p_device_id, v_geom, v_newest.accuracy_m
+    );
     return case when v_correction = '0' then p_points
         else core.moved_points(p_points, v_readable, '(,)', v_correction)
     end;

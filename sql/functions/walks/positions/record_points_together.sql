@@ -71,7 +71,8 @@ begin
         perform core.note_urgent_walks(v_judged.urgent_ids);
     end if;
     if v_judged.doubted is not null then
-        perform core.follow_clock(p.user_id, p.journey_id, p.recorded_at, now(), null) from unnest(v_judged.doubted) as p;
+        perform core.follow_clock(p.user_id, p.journey_id, p.recorded_at, now(), null, null, p.geom, p.accuracy_m)
+        from unnest(v_judged.doubted) as p;
     end if;
     return v_answers;
 end

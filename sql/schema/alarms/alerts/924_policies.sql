@@ -91,6 +91,14 @@ create policy followed on core.alerts for select to saferoute_ingest
 using (core.is_unsettled(ended_at, provisional_until));
 drop policy if exists followed on core.alert_positions;
 create policy followed on core.alert_positions for insert to saferoute_ingest with check (true);
+-- It compares late positions with the newest one of those alerts (core.is_queue).
+drop policy if exists compared on core.alert_positions;
+create policy compared on core.alert_positions for select to saferoute_ingest
+using (exists (
+    select from core.alerts as a
+    where a.alert_id = alert_positions.alert_id
+    offset 0 -- noqa: AM09
+));
 
 drop policy if exists by_link on core.check_in_links;
 create policy by_link on core.check_in_links for select to saferoute_api

@@ -19,9 +19,9 @@ comment on column core.alert_positions.battery_pct is 'The phone''s battery leve
 comment on column core.alert_positions.received_at is 'When the server received the position, or -infinity if it was copied from another alert (core.share_newest_position).';
 create index if not exists alert_positions_user on core.alert_positions (user_id);
 grant select, insert on core.alert_positions to saferoute_api;
-grant insert on core.alert_positions to saferoute_ingest;
+grant select (alert_id, recorded_at, geom, accuracy_m, received_at), insert on core.alert_positions to saferoute_ingest;
 grant select, insert on core.alert_positions to saferoute_tasks;
-grant select (ended_at, provisional_until, position_at) on core.alerts to saferoute_ingest;
+grant select (ended_at, provisional_until, position_at, pressed_at) on core.alerts to saferoute_ingest;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, shown_as) values
 ('core.alert_positions', 'user_id', 57, null, 'Positions that your phone has sent during an alert that is still open.', 'shown_alert_positions')

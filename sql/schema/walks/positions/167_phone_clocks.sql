@@ -26,6 +26,7 @@ comment on column core.phone_clocks.device_id is
 'The tracker, or the core.calling_device of an app. It is null while only grouped uploads have been seen.';
 comment on column core.phone_clocks.newest_at is 'The corrected time of the last upload''s newest position.';
 comment on column core.phone_clocks.is_proven is
-'Whether the row records a punctual call for help instead of uploads. Its source_id then has no meaning.';
+'Whether an alert has shown that the device''s late positions are a queue, by core.is_queue or by a punctual call for '
+'help. Such a call gets a row of its own, whose source_id has no meaning.';
 create index if not exists phone_clocks_user on core.phone_clocks (user_id);
 grant select, insert, update, delete on core.phone_clocks to saferoute_api, saferoute_ingest, saferoute_tasks;
