@@ -14,6 +14,12 @@ declare
     v_known record;
     v_apart_m float8;
 begin
+    -- Most late uploads come without an alert, and this test costs less than the search below.
+    if not exists (
+        select from core.alerts as a where a.user_id = p_user_id and core.is_unsettled(a.ended_at, a.provisional_until)
+    ) then
+        return false;
+    end if;
     select k.* into v_known
     from core.alerts as a
     left join lateral (
@@ -33,9 +39,6 @@ begin
     where a.user_id = p_user_id and core.is_unsettled(a.ended_at, a.provisional_until)
     order by k.at desc nulls last
     limit 1;
-    if not found then
-        return false;
-    end if;
     -- Compare each known position only once. Later, a queue comes near to it, and a slow phone moves away from it.
     if v_known.at is null or v_known.heard_at <= p_clock.heard_at then
         return p_clock.is_proven is true and not v_looks_new;

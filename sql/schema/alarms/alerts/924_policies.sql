@@ -94,10 +94,9 @@ create policy followed on core.alert_positions for insert to saferoute_ingest wi
 -- It compares late positions with the newest one of those alerts (core.is_queue).
 drop policy if exists compared on core.alert_positions;
 create policy compared on core.alert_positions for select to saferoute_ingest
-using (exists (
-    select from core.alerts as a
+using ((
+    select true from core.alerts as a
     where a.alert_id = alert_positions.alert_id
-    offset 0 -- noqa: AM09
 ));
 
 drop policy if exists by_link on core.check_in_links;
