@@ -41,6 +41,8 @@ CHANGED = {
     # Imports no longer compare the lines of crimes.
     "core.crime_key": {"line_number"},
     "core.crime_candidates": {"stood_line"},
+    # The rows of one incident now count once in every file.
+    "core.crime_files": {"merges_repeats"},
 }
 RENAMED = {"core.held_contacts": "core.alert_recipients"}
 TABLES = """

@@ -13,7 +13,7 @@ begin
             from core.alerts as a
             where
                 a.user_id = p_call.user_id and not a.is_drill and not p_call.is_drill
-                -- What an alert that she can see takes from a hidden one would give that away.
+                -- An alert that she can see takes nothing from a hidden one, because that would reveal the hidden one.
                 and (p_is_hidden or not a.is_duress)
                 and (
                     core.is_unsettled(a.ended_at, a.provisional_until)

@@ -18,7 +18,8 @@ begin
     foreach v_before in array v_earlier loop
         -- An alert that has ended has no kept_facts, but the watch of its walk still has the notes.
         p_call.kept_facts := core.with_walk_notes(
-            p_call.kept_facts, coalesce(v_before.kept_facts, core.alert_facts(p_call.user_id, v_before.journey_id)) -> 'notes'
+            p_call.kept_facts,
+            coalesce(v_before.kept_facts, core.alert_facts(p_call.user_id, v_before.journey_id)) -> 'notes'
         );
         -- A further call does not say that she has stopped hiding, and its device may know nothing of the silent one.
         p_call.is_silent := p_call.is_silent
@@ -81,5 +82,6 @@ $$;
 comment on function core.open_alert(core.alerts, text, text, text[]) is
 'Creates an alert with its recipients, and returns it. No other function does so. The alert takes over the words, '
 'notes, silence, position and held contacts of core.earlier_alerts, and makes the end of a closed one final. '
-'p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
+'p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, '
+'the alert gets a generated id.';
 grant execute on function core.open_alert(core.alerts, text, text, text[]) to saferoute_api, saferoute_tasks;
