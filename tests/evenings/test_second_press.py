@@ -86,3 +86,17 @@ def test_a_repeat_without_id_or_time_does_not_move_her_back(server):
         alert = family.ana.rpc("raise_sos", **given)
         family.wait(0.2)
     assert (alert["message"], alert["lat"]) == ("He has a knife", degrees(500j)["lat"])
+
+
+@pytest.mark.parametrize(("answer", "stays_silent"), [("HOME", True), ("end_all_alerts", False)])
+def test_an_alarm_of_her_watch_does_not_shorten_the_silent_hour(family, answer, stays_silent):
+    family.oversleep(5)
+    family.sos(silent=True)
+    family.page(family.mum, "resolve_by_link")
+    assert "Do NOT call" in read_by("Mum", family.wait(11))
+    if answer == "HOME":
+        family.ana.rpc("end_journey", journey_id=family.ana.walks[0], arrived=True)
+    else:
+        family.ana.rpc(answer)
+    assert "is safe" in read_by("Mum", family.wait(1))
+    assert family.ana.rpc("raise_sos")["silent"] is stays_silent

@@ -3,7 +3,7 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return exists (select from core.shown_unsettled_alerts as a where a.user_id = p_user_id and a.is_silent);
+    return exists (select from core.silencing_alerts(p_user_id));
 end
 $$;
 

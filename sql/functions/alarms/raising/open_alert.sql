@@ -14,6 +14,8 @@ begin
         (select s.countdown_s from core.alert_settings as s where s.user_id = p_call.user_id and p_event = 'called'), 0
     )));
     p_call.kept_facts := core.alert_facts(p_call.user_id, p_call.journey_id);
+    -- A further call does not say that she has stopped hiding, and its device may know nothing of the silent one.
+    p_call.is_silent := p_call.is_silent or not p_call.is_drill and core.is_hiding(p_call.user_id);
     v_earlier := core.earlier_alerts(p_call, p_event = 'duress_code');
     foreach v_before in array v_earlier loop
         -- An alert that has ended has no kept_facts, but the watch of its walk still has the notes.
@@ -21,9 +23,6 @@ begin
             p_call.kept_facts,
             coalesce(v_before.kept_facts, core.alert_facts(p_call.user_id, v_before.journey_id)) -> 'notes'
         );
-        -- A further call does not say that she has stopped hiding, and its device may know nothing of the silent one.
-        p_call.is_silent := p_call.is_silent
-            or v_before.is_silent and core.is_unsettled(v_before.ended_at, v_before.provisional_until);
         if v_before.holds_contacts and core.alert_stage(v_before) = 'closed' then
             v_held_id := v_before.alert_id;
         end if;
