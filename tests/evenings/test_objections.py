@@ -91,3 +91,12 @@ def test_each_of_many_short_texts_of_hers_is_quoted(family):
         family.text(family.ana, text)
     told = read_by("Mum", family.wait(2))
     assert [text for text in texts if text not in told] == []
+
+
+def test_words_that_reopen_the_alert_are_quoted_even_if_they_are_a_repeat(family):
+    family.sos()
+    family.text(family.bea, f"NOT SAFE {SEEN}")
+    family.wait(0.5)
+    family.page(family.mum, "resolve_by_link")
+    family.text(family.bea, f"NOT SAFE {SEEN}")
+    assert SEEN in read_by("Mum", family.wait(0.2))

@@ -22,7 +22,10 @@ begin
         if p_question.state = 'waiting'
             or v_is_news and p_question.kind = 'all_clear' and ops.may_reopen(v_alert, p_question.contact_id)
         then
-            v_is_shown := core.add_alert_text(v_alert, p_question.contact_id, p_text, v_is_news, p_at);
+            v_is_shown := core.add_alert_text(
+                v_alert, p_question.contact_id, p_text, v_is_news, p_at,
+                p_reopens => v_is_objection and v_alert.ended_at is not null
+            );
         end if;
     end if;
     -- His words come first, so that the messages which quote them count as having told them.
