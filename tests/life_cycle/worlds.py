@@ -31,7 +31,7 @@ select d.relation::text, r.line
 from core.user_data as d, core.export_user_data(d.relation, d.user_column, %s) as r (line)
 """
 _NOISE = {
-    r"eyJ[\w-]+\.[\w.-]+|1\.[\w.-]{60,}": "<token>",
+    r"(?<![\w#-])eyJ[\w.-]+|1\.[\w.-]{60,}": "<token>",
     r"[0-9a-f]{8}-0000-7000-8000-0*(?=[0-9a-f])": "<id>",
     r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}": "<id>",
     r"\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?|\b\d{16}\b": "<time>",

@@ -288,7 +288,8 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
         [user_id],
     )
     db.execute(
-        "select core.follow_clock(%s, gen_random_uuid(), now() - interval '1 hour', now(), null)",
+        """select core.follow_clock(%s, gen_random_uuid(), now() - interval '1 hour', now(), null,
+            p_geom => st_point(-77.03, 38.91, 4326))""",
         [user_id],
     )
     db.execute(
