@@ -32,6 +32,8 @@ delete from core.crime_data where source_id = (select min(source_id) from core.c
 _ENDS = """
 update alerts set state = 'resolved', ended_at = now() where user_id = '{0}';
 delete from owed_messages;
+update alert_settings set compared_digests = '{{1}}', compared_on = current_date - 2
+where user_id = '{0}';
 update trackers set revoked_at = now(), digest = null where user_id = '{0}';
 update contact_consents set event = 'removed' where user_id = '{0}';
 update alert_recipients set address = 'gone' where user_id = '{0}';
