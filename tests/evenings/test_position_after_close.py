@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.evenings.device import Device
 from tests.evenings.evening import degrees
 from tests.evenings.family import Family
-from tests.evenings.test_clocks import Device
 from tests.life_cycle.walker import DURESS_CODE
 
 WAYS = {

@@ -56,7 +56,7 @@ def owners_environment(db: psycopg.Connection) -> dict[str, str]:
 
 
 class _Terminal(io.StringIO):
-    """What an operator types."""
+    """A terminal that holds the answer which an operator types."""
 
     def isatty(self) -> bool:
         return True

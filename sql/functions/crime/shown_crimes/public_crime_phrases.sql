@@ -37,7 +37,7 @@ from (values
         'alley atm bank bar building bus business city commercial construction+site gas+station highway lot market '
         'office officer park parking pedestrian person police pub public restaurant retail shop station store '
         'stranger street taxi traffic train transit '
-        -- What was taken, carried or sold
+        -- These words name things that were taken, carried or sold.
         'accessory accessories bag bicycle card cargo cash cell+phone chain check cheque coin+operated credit cycle '
         'dollar dollar+over dollar+under theft+over equipment fuel good handbag license+plate licence+plate luggage '
         'machine metal mobile motor paraphernalia part pedal phone plate practice property purse tool vehicle wallet '
