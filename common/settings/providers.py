@@ -135,6 +135,11 @@ class Providers(BaseSettings):
         description="Address that is called with GET after each passed self-test of the alarm, so "
         "that an outside monitor notices when the calls stop.",
     )
+    own_monitoring: bool = Field(
+        default=False,
+        description="States that your own monitoring, on another machine, alerts you if this "
+        "server dies. A public server then needs no heartbeat.",
+    )
     vapid_private_key: SecretStr | None = Field(
         default=None,
         description="Key that signs browser notifications: 32 bytes, base64url.",

@@ -128,6 +128,7 @@ def running() -> Iterator[Server]:
             "SAFEROUTE_MAIL_FROM": "alerts@saferoute.example",
         }
         environment = {
+            "SAFEROUTE_OWN_MONITORING": "true",
             "SAFEROUTE_ENV_FILE": first["SAFEROUTE_ENV_FILE"],
             "SSL_CERT_FILE": str(made[0] / "fullchain.pem"),
         }

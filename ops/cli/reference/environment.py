@@ -32,7 +32,7 @@ SUBJECTS = {
         *("public_url", "cors_origins", "trusted_proxies", "map_style"),
         *("terms_url", "privacy_url"),
     ),
-    "Monitoring": ("operator_email", "heartbeat_url"),
+    "Monitoring": ("operator_email", "heartbeat_url", "own_monitoring"),
     "PostgreSQL": (
         *("database", "analyst", "patroni", "admin_password", "owner", "authenticator"),
         *("replicator", "worker_password", "max_re", "lag_tolerant", "pooler"),

@@ -7,11 +7,13 @@ from functools import partial
 
 from common.settings import Settings, settings
 from ops.deployment.checklist import (
+    backups,
     capacity,
     certificates,
     cities,
     configuration,
     counters,
+    monitoring,
     operation,
     pages,
     providers,
@@ -45,7 +47,8 @@ def findings(skipped: Collection[str] = ()) -> list[Finding]:
                 "Redis memory": capacity.redis_memory,
                 "disks": capacity.disks,
                 "leaves": capacity.leaves,
-                "backups": capacity.backups,
+                "backups": backups.backups,
+                "monitoring": monitoring.monitoring,
                 "retention": configuration.retention,
                 "crime data": cities.crime_data,
                 "maps": cities.maps,

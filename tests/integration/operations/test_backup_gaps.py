@@ -15,7 +15,7 @@ import pytest
 from common.settings import settings
 from ops.database.backups import beside, recovery
 from ops.database.backups import command as backup
-from ops.deployment.checklist import capacity
+from ops.deployment.checklist import backups as checklist
 from ops.shared.errors import OperatorError
 from tests.support.archived import Archived, archiving_primary
 from tests.support.command import saferoute, saferoute_here
@@ -80,8 +80,8 @@ def seen_by_a_cluster(archived: Archived) -> tuple[str, str]:
     """Return the verdict of `check` on a host that cannot read the repository."""
     values = settings().model_copy(update={"patroni_port": 8008, "backup_config": None})
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(capacity, "connect", partial(psycopg.connect, archived.conninfo))
-        return [*capacity.backups(values)][-1]
+        patch.setattr(checklist, "connect", partial(psycopg.connect, archived.conninfo))
+        return [*checklist.backups(values)][-1]
 
 
 def test_a_gap_before_a_promotion_is_named_everywhere(archived: Archived, run) -> None:
