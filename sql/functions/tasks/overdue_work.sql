@@ -1,5 +1,5 @@
 create or replace function tasks.overdue_work() returns json
-language sql stable parallel safe security definer
+language sql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select json_object_agg(o.kind, o.overdue_s) from core.overdue_work() as o

@@ -1,8 +1,8 @@
 create or replace function tasks.unreached_alerts() returns integer
-language sql stable parallel safe security definer
+language sql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.unreached_alerts()
+select count(*)::integer from core.unreached()
 $$;
 
 comment on function tasks.unreached_alerts() is

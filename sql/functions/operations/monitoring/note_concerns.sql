@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     with concerns as (
-        select c.* from ops.concerns() as c where c.state <> 'green'
+        select c.* from ops.concerns() as c where c.state in ('red', 'yellow')
     ),
 
     seen (title, is_from_check, is_red, says, problems) as (

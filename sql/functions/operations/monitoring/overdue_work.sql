@@ -1,5 +1,5 @@
 create or replace function core.overdue_work() returns table (kind text, overdue_s float8, problem text)
-language sql stable parallel safe security invoker
+language sql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 with oldest (kind, due_at, sentence) as (
@@ -15,13 +15,11 @@ with oldest (kind, due_at, sentence) as (
     from core.owed_messages as o
 )
 
-select o.kind, l.seconds::float8, case when l.seconds > 30 then
-    format(o.sentence, round(l.seconds)) || ' Check that worker-beat runs, read the logs of worker-alarm and PostgreSQL, and look for a transaction that was left open.'
-end
+select o.kind, l.seconds::float8, case when l.seconds > core.threshold('overdue_work_red_s') then format(o.sentence, round(l.seconds)) end
 from oldest as o
 cross join lateral (select greatest(extract(epoch from statement_timestamp() - o.due_at), 0)) as l (seconds)
 $$;
 
 comment on function core.overdue_work() is
-'Returns how many seconds the workers are behind with watches and with alerts, and after 30 seconds a sentence for the operator. It reads the deadlines themselves, because a task that fails or skips a locked row leaves its queue empty.';
+'Returns how many seconds the workers are behind with watches and with alerts, and beyond the threshold a sentence for the operator. It reads the deadlines themselves, because a task that fails or skips a locked row leaves its queue empty.';
 grant execute on function core.overdue_work() to saferoute_tasks;

@@ -10,15 +10,14 @@ select case
     when p_now - (
         select max(s.at) from unnest(array[t.started_at, t.installed_at, pg_postmaster_start_time()]) as s (at)
         where s.at <= p_now + interval '1 minute'
-    ) > interval '4 minutes' then format(
+    ) > core.threshold_time('self_test_missing_red_s') then format(
         'No test has started for %s. %s', core.format_duration(p_now - coalesce(t.started_at, t.installed_at)),
         case
             when (core.queue_state() #>> '{queues,default,oldest_s}')::float8 > 30
                 then 'No worker takes tasks from the queue default. Start the workers.'
             else 'The scheduler seems to have stopped, so watched walks raise no alarm. Start worker-beat. If it runs, check the broker and worker-default.'
         end)
-    -- A single failure is not reported, because a restart can cause one.
-    when t.failures > 1 then format('The last %s tests have failed. %s', t.failures, t.problem)
+    when t.failures >= core.threshold('self_test_red_failures') then format('The last %s tests have failed. %s', t.failures, t.problem)
 end
 from core.self_test as t
 $$;

@@ -22,8 +22,10 @@ select
     f.days_left,
     case
         when p.used is null then 'unknown'
-        when p.used_share >= 0.9 or f.days_left < 14 then 'red'
-        when p.used_share >= 0.5 or f.days_left <= 30 then 'yellow'
+        when 100 * p.used_share >= core.threshold('counter_red_percent') then 'red'
+        when f.days_left < core.threshold('counter_red_days') then 'red'
+        when 100 * p.used_share >= core.threshold('counter_yellow_percent') then 'yellow'
+        when f.days_left <= core.threshold('counter_yellow_days') then 'yellow'
         else 'green'
     end as state
 from paced as p

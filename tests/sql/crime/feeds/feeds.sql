@@ -31,7 +31,7 @@ update core.feeds set grown_at = now() - interval '101 days'
 where content = 'crimes';
 select alike(pg_temp.says(), 'Fed, crimes from https://feed.example: It has brought nothing new since%', 'a feed that stops growing is a concern');
 update core.cities set imported_at = now() - interval '13 months';
-select alike(pg_temp.says(), '%The map of Fed was imported over a year ago%', 'an old map is a concern');
+select alike(pg_temp.says(), '%The map of Fed was imported long ago%', 'an old map is a concern');
 
 update core.feeds set credit = 'Police <of> Fed', licence = 'CC0';
 select alike(core.crime_credits(), '%Crimes: Police &lt;of> Fed (CC0)', 'maps credit the publisher, escaped for HTML');

@@ -5,12 +5,12 @@ select tests.name_contacts();
 reset role;
 update core.self_test set started_at = now();
 create function pg_temp.worst() returns text[] language sql as $$
-select array[c.state, c.says[1], c.manual] from ops.concerns() as c limit 1
+select array[c.state, c.says, c.manual] from ops.verdict() as c limit 1
 $$;
-select results_eq(
+select is_empty(
     -- Skip "replicas", because it depends on whether the test server has a standby.
-    $$select c.concern from ops.concerns() as c where c.state = 'green' and c.concern <> 'replicas' order by 1$$,
-    array['crime_data', 'feeds', 'incidents', 'partitions', 'self_test', 'services', 'spending', 'undelivered_alerts', 'vacuum', 'workers'], 'all of the console''s health checks (concerns) are green at first'
+    $$select c.concern from ops.concerns() as c where c.state in ('red', 'yellow') and c.concern <> 'replicas'$$,
+    'a new installation has no concern'
 );
 
 select tests.zoe();
@@ -36,7 +36,7 @@ where channel = 'sms';
 select is(
     pg_temp.worst(),
     array[
-        'red', 'Messages about alerts have been waiting for more than a minute: 2, the first for 5 minutes.',
+        'red', 'Messages about alerts are late: 2, the first by 5 minutes.',
         'how-to/look-after-alerts'
     ],
     'delayed alert messages are listed as the most urgent concern'
@@ -57,7 +57,7 @@ insert into core.outbound_services (service, account, failures, failing_since, e
 values ('sms', 'AC1', 9, '2026-01-01 00:00+00', 'it does not answer', now(), now() + interval '1 minute');
 select is(
     (
-        select array[c.state, c.says[1]] from ops.concerns() as c
+        select array[c.state, c.says] from ops.verdict() as c
         where c.concern = 'services'
     ),
     array['red', 'sms has failed since 2026-01-01 00:00 UTC: it does not answer'], 'a failing provider is a red concern'
@@ -67,7 +67,7 @@ select is(ops.work() -> 'services' -> 0 ->> 'state', 'down', 'a failing provider
 insert into core.ai_spending (feature, period, begins_at, amount) values ('*', 'day', date_trunc('day', now(), 'UTC'), 1.7);
 select is(
     (
-        select array[c.state, c.says[1]] from ops.concerns() as c
+        select array[c.state, c.says] from ops.verdict() as c
         where c.concern = 'spending'
     ),
     array['yellow', 'Models (*): 1.70 of 2 for a period of day are spent.'], 'a nearly spent model budget is a yellow concern'

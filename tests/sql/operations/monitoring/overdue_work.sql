@@ -45,4 +45,4 @@ select alike(pg_temp.concern('workers'), 'red: Alerts %', 'an SOS that stays in 
 select cmp_ok((tasks.overdue_work() ->> 'alerts')::float8, '>=', 35::float8, 'the metric says for how long');
 select tests.escalate();
 select is(pg_temp.concern('workers'), 'green', 'the concern ends once the alert has escalated');
-select alike(pg_temp.concern('undelivered_alerts'), 'yellow: % no contact: 1.%', 'an alert that has reached nobody is a concern');
+select alike(pg_temp.concern('undelivered_alerts'), 'red: % no contact: 1.%', 'an alert that has reached nobody is a concern');

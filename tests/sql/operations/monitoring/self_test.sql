@@ -28,7 +28,7 @@ where c.relnamespace = 'core'::regnamespace and c.relkind = 'r' and not c.relisp
 $$;
 create temporary table before as select pg_temp.row_counts();
 
-select is(pg_temp.concern(), 'green', 'a fresh installation is not red before its first test');
+select alike(pg_temp.concern(), 'unknown: %', 'a fresh installation is not red before its first test');
 select matches(core.self_test_problem(now() + interval '270 s'), 'scheduler seems to have stopped', 'a stopped scheduler shows within five minutes');
 select core.enqueue_task('default', 'self_test', '[]');
 update pgmq.q_default set vt = vt - interval '50 s';
@@ -57,7 +57,7 @@ select set_eq('select pg_temp.row_counts()', 'table before', 'the test leaves no
 
 select pg_temp.next_test();
 select pg_temp.finish('The gateway is dead.');
-select is(pg_temp.concern(), 'green', 'one failure, as during a restart, is not reported');
+select alike(pg_temp.concern(), 'yellow: %', 'one failure, as during a restart, is not red');
 select pg_temp.next_test();
 select pg_temp.sos(pg_temp.running());
 select pg_temp.finish();
