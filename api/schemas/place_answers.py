@@ -44,7 +44,7 @@ COMPONENTS: dict[str, Schema] = {
                 record(
                     kind=one_of(
                         *("police", "hospital", "pharmacy", "station", "shop", "bar"),
-                        *("restaurant", "hotel"),
+                        *("restaurant", "hotel", "help_point"),
                     ),
                     lon=LON,
                     lat=LAT,

@@ -2066,6 +2066,7 @@ class Place(TypedDict):
         "bar",
         "restaurant",
         "hotel",
+        "help_point",
     ]
     lon: float
     lat: float

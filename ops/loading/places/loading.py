@@ -32,7 +32,8 @@ from (select walkable_bounds from core.cities where city_id = %s) as c (b)
 """
 _SUMMARY = """
 select
-    (select count(*) from core.places as p where p.city_id = c.city_id) as places,
+    (select count(*) from core.places as p
+        where p.city_id = c.city_id and p.kind <> 'help_point') as places,
     (select count(*) from core.addresses as a where a.city_id = c.city_id) as addresses,
     (select count(*) from core.map_features as m where m.city_id = c.city_id) as "map features",
     f.display_name as "name for people",

@@ -36,7 +36,7 @@ from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
-READER = 10
+READER = 11
 """The version of the code that reads and rates streets. Increase it if a change yields different
 streets from the same file, so that `check` asks for a new import, which then reads the file again.
 """
@@ -258,6 +258,7 @@ def load(
             tables.store(connection, city_id, loaded.edges, order, bars)
         lamps.store(connection, city_id, rules, clock)
         places.replace(connection, city_id, None if streets_only else path, rules, clock, bars)
+        connection.execute("select core.apply_layers(%s)", [city_id])
         stored = places.summary(connection, city_id)
         # The risk comes last, because the session keeps its memory, which would add to that of
         # reading the places.

@@ -44,8 +44,8 @@ class MapReader:
         self.lines = Lines()
         self.areas: list[Area] = []
         self.barriers = barriers.Barriers()
-        self.signs = {"building": array("i"), "shop": array("i")}
-        """The locations of buildings and shops, which are signs that people are nearby.
+        self.signs = {"building": array("i"), "shop": array("i"), "lamp": array("i")}
+        """The locations of buildings and shops, which are signs of people, and of street lamps.
 
         Each array alternates x and y, in degrees times 10^7.
         """
@@ -140,6 +140,8 @@ class MapReader:
             self._add_crossing(crossing, entity.location)
         if sign := surroundings.sign_of_people(tags, self._rules):
             self.signs[sign].extend((entity.location.x, entity.location.y))
+        if tags.get("highway") == "street_lamp" and walkable.level(tags) >= 0:
+            self.signs["lamp"].extend((entity.location.x, entity.location.y))
         if not self._barrier_keys.isdisjoint(tags):
             self.barriers.add(entity.id, tags, self._rules)
 

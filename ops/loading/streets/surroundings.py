@@ -119,7 +119,8 @@ def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surround
     """Insert the surroundings of a city, after `core.stage_map`.
 
     Invalid polygons are repaired, and large polygons are subdivided so that the spatial index is
-    selective. Main roads and crossings go into the temporary table traffic_objects instead.
+    selective. Main roads and crossings go into the temporary table traffic_objects instead, and
+    lamps into street_lamps.
     """
     with connection.cursor() as cursor:
         with cursor.copy("copy traffic_objects from stdin") as copy:
@@ -130,6 +131,12 @@ def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surround
             for kind, wkb, name, is_lit, lamp_hours in found:
                 if wkb and kind not in _TRAFFIC:
                     copy.write_row((kind, name, is_lit, lamp_hours, f"SRID=4326;{wkb.hex()}"))
+    connection.execute(
+        """
+        with lamps as (delete from new_surroundings where kind = 'lamp' returning geom)
+        insert into street_lamps (geom) select (st_dump(geom)).geom from lamps
+        """
+    )
     connection.execute(
         """
         insert into core.road_surroundings (city_id, kind, name, is_lit, lamp_hours, geom)

@@ -15,6 +15,14 @@ from ops.loading.streets.network import Streets
 IDS_PER_CITY = 10**9
 BATCH = 10_000
 """This many edges or vertices are converted, rated and stored at a time, to bound the memory."""
+_REPLACED = (
+    "car_park_edges",
+    "road_closures",
+    "road_surroundings",
+    "road_links",
+    "road_edges",
+    "road_vertices",
+)
 
 
 def stage(
@@ -27,8 +35,7 @@ def stage(
     """Delete the city's streets, and hand the new ones to PostgreSQL. `store` must follow."""
     working = bars.add_task("Replacing junctions and surroundings", total=None)
     connection.execute("select core.stage_map()")
-    tables = ("road_closures", "road_surroundings", "road_links", "road_edges", "road_vertices")
-    for table in tables:
+    for table in _REPLACED:
         connection.execute(f"delete from core.{table} where city_id = %s", [city_id])  # noqa: S608
     _insert_vertices(connection, city_id, streets)
     _copy_closures(connection, city_id, closed)
@@ -53,6 +60,7 @@ def store(
     """Rate and store the staged edges, then update the city's statistics and regions."""
     working = bars.add_task("Finding built-up areas and crossings", total=None)
     connection.execute("select core.survey_map(%s)", [city_id])
+    connection.execute("select core.match_lamps(%s)", [city_id])
     # Wait for the subprocess now, or its peak of memory would add to that of the next statement.
     found = order()
     connection.execute("select core.find_road_contacts(%s)", [city_id])
@@ -145,9 +153,10 @@ def _copy_closures(connection: psycopg.Connection, city_id: int, closed: Sequenc
 
 def _copy_car_park_edges(connection: psycopg.Connection, city_id: int, streets: Streets) -> None:
     base = city_id * IDS_PER_CITY + 1
-    with connection.cursor() as cursor, cursor.copy("copy car_park_edges from stdin") as copy:
+    statement = "copy core.car_park_edges (city_id, edge_id, outline) from stdin"
+    with connection.cursor() as cursor, cursor.copy(statement) as copy:
         for edge, outline, _ in streets.in_car_parks:
-            copy.write_row((base + edge, outline and f"SRID=4326;{outline.wkb_hex}"))
+            copy.write_row((city_id, base + edge, outline and f"SRID=4326;{outline.wkb_hex}"))
 
 
 def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:

@@ -54,7 +54,8 @@ begin
             p.kind, coalesce(p.name, initcap(replace(p.kind, '_', ' '))),
             core.address_text(p.street, p.house_number, v_city.country), coalesce(p.name, '') || p.other_names
         from core.places as p
-        where p.city_id = p_city_id
+        -- Help points change between imports, and this index would keep those that are gone.
+        where p.city_id = p_city_id and p.kind <> 'help_point'
     ),
 
     added as (

@@ -19,7 +19,6 @@ begin
     perform 'PRAGMA:TABLE: edge_batch (like core.road_edges)';
     perform 'PRAGMA:TABLE: public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry)';
     perform 'PRAGMA:TABLE: open_land (kind text, geom geometry)';
-    perform 'PRAGMA:TABLE: car_park_edges (edge_id bigint, outline geometry)';
     perform 'PRAGMA:TABLE: peopled_cells (layer text, y integer, xs int4multirange)';
     select int4range(floor(min(st_ymin(e.geom)) * v_scale[1] / v_fine_m)::integer - 1, floor(max(st_ymax(e.geom)) * v_scale[1] / v_fine_m)::integer + 2)
     into v_fine_rows
@@ -76,7 +75,7 @@ begin
     judged as (
         select s.edge_id, s.points, case
             when exists (
-                select from car_park_edges as c
+                select from core.car_park_edges as c
                 where c.edge_id = s.edge_id and (c.outline is null or st_intersects(c.outline, s.geom))
             ) then 'tunnel'
             when s.reason is not null then s.reason

@@ -5,13 +5,14 @@ set client_min_messages = warning
 as $$
 begin
     drop table if exists pg_temp.new_edges, pg_temp.edge_batch, pg_temp.new_surroundings, pg_temp.traffic_objects,
-        pg_temp.car_park_edges, pg_temp.public_streets, pg_temp.open_land, pg_temp.peopled_cells;
-    -- The import fills these four. A car park's outline is null if the map has none.
+        pg_temp.street_lamps, pg_temp.lit_edges, pg_temp.public_streets, pg_temp.open_land, pg_temp.peopled_cells;
+    -- The import fills these four. A lamp of the map has no feature_id.
     create temporary table new_edges (like core.road_edges including defaults) on commit drop;
     create temporary table new_surroundings (kind text, name text, is_lit boolean, lamp_hours text, geom geometry) on commit drop;
     create temporary table traffic_objects (kind text, name text, geom geometry) on commit drop;
-    create temporary table car_park_edges (edge_id bigint, outline geometry) on commit drop;
-    create index on car_park_edges (edge_id);
+    create temporary table street_lamps (feature_id bigint, level smallint, geom geometry) on commit drop;
+    -- core.match_lamps fills this one.
+    create temporary table lit_edges (edge_id bigint) on commit drop;
     -- core.survey_map fills these three. "line" is "geom" scaled to metres.
     create temporary table public_streets (name text, is_lit boolean, level smallint, geom geometry, line geometry, lamp_hours text)
     on commit drop;

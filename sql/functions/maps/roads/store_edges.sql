@@ -9,10 +9,15 @@ declare
 begin
     perform 'PRAGMA:TABLE: new_edges (like core.road_edges)';
     perform 'PRAGMA:TABLE: edge_batch (like core.road_edges)';
+    perform 'PRAGMA:TABLE: lit_edges (edge_id bigint)';
     truncate edge_batch;
     insert into edge_batch select * from new_edges as e where e.edge_id between p_first_id and p_last_id;
     analyze edge_batch;
     perform core.mark_sidewalks(p_city_id);
+    -- A sidewalk that has inherited lit=no or hours from its street keeps them.
+    update edge_batch as b set is_lit = true
+    from lit_edges as l
+    where l.edge_id = b.edge_id and b.is_lit is null and b.lamp_hours is null;
     perform core.mark_isolation(p_city_id);
 
     with stored as (
@@ -49,4 +54,4 @@ end
 $$;
 
 comment on function core.store_edges(integer, bigint, bigint) is
-'Rate the edges of new_edges whose ids are in this range, and store them with their links. Call core.survey_map and core.find_road_contacts first. The result does not depend on how the edges are divided into ranges.';
+'Rate the edges of new_edges whose ids are in this range, and store them with their links. Call core.survey_map, core.match_lamps and core.find_road_contacts first. The result does not depend on how the edges are divided into ranges.';

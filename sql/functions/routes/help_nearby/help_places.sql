@@ -17,6 +17,9 @@ declare
     v_outer_m float8;
     v_box geometry;
 begin
+    if exists (select from core.local_layers as l where l.city_id = p_city.city_id and l.kind = 'help') then
+        v_missing := v_missing || 'help_point'::text;
+    end if;
     -- Search in rings, because a city centre has thousands of places within 2 km. Once enough open ones are found, only
     -- the missing kinds can change the result.
     foreach v_outer_m in array '{200,450,1000,2000}'::float8[] loop
@@ -67,7 +70,7 @@ begin
         window of_kind as (partition by f.kind order by w.is_barred, f.metres)
         order by
             f.open_min is not null and row_number() over (partition by f.open_min is null order by w.is_barred, f.metres) <= 3 desc,
-            f.kind in ('police', 'hospital') and row_number() over of_kind = 1 desc,
+            f.kind in ('police', 'hospital', 'help_point') and row_number() over of_kind = 1 desc,
             w.is_fit and row_number() over (partition by w.is_fit order by f.open_min is null, f.metres) = 1 desc,
             w.is_barred,
             f.kind in ('station', 'bar') and row_number() over of_kind = 1 desc,

@@ -10,12 +10,14 @@ create table if not exists core.cities (
     country text,
     emergency_number text,
     has_traffic_tags boolean,
-    reader_version smallint
+    reader_version smallint,
+    layers_changed_at timestamptz
 );
 comment on table core.cities is 'Imported cities.';
 comment on column core.cities.time_zone is 'IANA time zone name. Hours of the day, and crime times without a zone, are interpreted in it.';
 comment on column core.cities.has_traffic_tags is 'Whether any walkable street of the map has a speed limit or a tag for sidewalks; null if an earlier release imported it.';
 comment on column core.cities.reader_version is 'The version of the import rules with which the map was read; null if release 1.0.0 or an earlier one imported it.';
+comment on column core.cities.layers_changed_at is 'When core.apply_layers last ran; null if the city has never had a layer.';
 comment on column core.cities.utm_srid is 'EPSG code of the UTM zone of the city''s centre, in which distances are measured.';
 comment on column core.cities.walkable_bounds is 'Bounding box of the walkable ways, EPSG:4326.';
 comment on column core.cities.osm_digest is 'SHA-256 of the imported OSM file together with the import rules. Importing the same file again changes nothing, unless a newer release of Safe Route has different import rules.';

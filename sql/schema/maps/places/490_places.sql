@@ -18,7 +18,7 @@ create table if not exists core.places (
 comment on table core.places is 'Stations, shops, parks, neighbourhoods and other places from the map.';
 comment on column core.places.kind is 'The value of the main OSM tag, such as pharmacy or station.';
 comment on column core.places.other_names is 'Names in other languages, former names, short names and the brand.';
-comment on column core.places.help_kind is 'police, hospital, pharmacy, station, shop, bar, restaurant or hotel if a walker can find staff there; otherwise null.';
+comment on column core.places.help_kind is 'police, hospital, pharmacy, station, shop, bar, restaurant or hotel if a walker can find staff there, and help_point for a help point of core.local_features; otherwise null.';
 comment on column core.places.opening_hours is 'The OSM tag as it was written.';
 comment on column core.places.open_minutes is 'The place''s different weekly schedules, each as ranges of minutes since Monday 00:00 local time; null if the hours are unknown.';
 comment on column core.places.unknown_minutes is 'For each weekly schedule, the minutes for which the tag is not clear. The place is never reported as open during them, even if open_minutes contains them.';

@@ -70,7 +70,7 @@ create table if not exists core.road_edges (
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
-comment on column core.road_edges.is_lit is 'Whether the way is lit, according to OSM; null if the map does not say. A sidewalk without its own tag inherits the value of its street.';
+comment on column core.road_edges.is_lit is 'Whether the way is lit, according to OSM or because lamps line it (see core.match_lamps); null if that is unknown. A sidewalk without its own tag inherits the value of its street.';
 comment on column core.road_edges.walkable_direction is '0 for both directions, 1 for source to target only, -1 for target to source only.';
 comment on column core.road_edges.length_m is 'Metres along the way, on the WGS 84 spheroid.';
 comment on column core.road_edges.is_connected is 'Whether the edge is in the largest connected component of its city''s street graph. Walks start and end in that component.';
@@ -185,6 +185,17 @@ create index if not exists road_surroundings_city on core.road_surroundings (cit
 create index if not exists road_surroundings_geom on core.road_surroundings using gist (geom) where kind not in ('building', 'shop');
 grant select on core.road_surroundings to saferoute_api;
 
+create table if not exists core.car_park_edges (
+    car_park_edge_id bigint generated always as identity primary key,
+    city_id integer not null references core.cities on delete cascade,
+    edge_id bigint not null,
+    outline geometry (geometry, 4326)
+);
+comment on table core.car_park_edges is 'The edges in parking buildings and underground car parks.';
+comment on column core.car_park_edges.outline is 'The car park''s outline; null if the map has none.';
+create index if not exists car_park_edges_edge on core.car_park_edges (edge_id);
+create index if not exists car_park_edges_city on core.car_park_edges (city_id);
+
 create table if not exists core.road_closures (
     closure_id bigint generated always as identity primary key,
     city_id integer not null references core.cities on delete cascade,
@@ -192,12 +203,15 @@ create table if not exists core.road_closures (
     vertex_id bigint,
     month smallint not null check (month between 1 and 12),
     closed int4multirange not null,
+    feature_id bigint,
     check (num_nonnulls(edge_id, vertex_id) = 1)
 );
 comment on table core.road_closures is 'The times when ways and gates are closed to walkers, such as parks at night. A way or gate has one row for each calendar month in which it is closed at some time.';
 comment on column core.road_closures.edge_id is 'The way that is closed; null for a gate.';
 comment on column core.road_closures.vertex_id is 'The gate that is closed, which no walk may pass; null for a way.';
 comment on column core.road_closures.closed is 'The closed times, as ranges of minutes since Monday 00:00 in the city''s time zone, 0 to 10,080. Higher values are for certain dates, such as those of works: they count the minutes since 1970-01-01 00:00 on the city''s clocks.';
+comment on column core.road_closures.feature_id is 'The closure of core.local_features; null if the map closes the way.';
+create index if not exists road_closures_feature on core.road_closures (feature_id) where feature_id is not null;
 create index if not exists road_closures_city on core.road_closures (city_id, month);
 create index if not exists road_closures_edge on core.road_closures (edge_id, month) where edge_id is not null;
 create index if not exists road_closures_vertex on core.road_closures (vertex_id, month) where vertex_id is not null;

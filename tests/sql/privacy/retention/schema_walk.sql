@@ -8,7 +8,8 @@ insert into reasons values
 (
     '{core.addresses,core.areas,core.boundaries,core.cities,core.city_cells,core.city_outlines,core.map_features,core.named_streets,core.overview_lines,
     core.places,core.postcodes,core.ways_in,core.wheelchair_tags,core.barriers,core.road_edges,
-    core.road_surroundings,core.road_vertices,core.search_entries,core.cell_densities}',
+    core.road_surroundings,core.road_vertices,core.search_entries,core.cell_densities,
+    core.car_park_edges,core.local_features}',
     false, 'These positions are of the map.'
 ),
 (
