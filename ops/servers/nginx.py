@@ -90,9 +90,9 @@ class Gateway:
     """
     burst: int = 400
     connections: int = 200
-    """The maximum number of concurrent requests for each client address and each API key."""
+    """The maximum number of concurrent requests of a client address or API key, in each worker."""
     watchers: int = 1000
-    """The maximum number of open WebSockets and event streams for each client address."""
+    """The maximum number of WebSockets and event streams of a client address, in each worker."""
     uploads: int = 256
     """The maximum number of concurrent `record_points` calls that one nginx worker sends to one API
     process. It must be at least 4, and should hold the uploads of a stall of some seconds.

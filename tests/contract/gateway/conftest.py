@@ -91,7 +91,7 @@ def front(started: Apis) -> Iterator[Front]:
 def strict_front(started: Apis) -> Iterator[Front]:
     """Run nginx with low rate limits that refill slowly, so that a test reaches them quickly."""
     limits = {"calls_per_s": 1, "burst": BURST, "connections": CALLS_AT_ONCE}
-    with running_gateway(api=started.ports, **limits) as running:
+    with running_gateway(api=started.ports, workers=1, **limits) as running:
         yield running
 
 

@@ -42,7 +42,7 @@ def lives(database, primary: Primary, standby: Primary) -> Iterator[Apis]:
 @pytest.fixture(scope="module")
 def front(started: Apis, lives: Apis) -> Iterator[Front]:
     limits = {"calls_per_s": 10_000, "burst": 10_000, "watchers": 3}
-    with running_gateway(api=started.ports, live=lives.ports, **limits) as running:
+    with running_gateway(api=started.ports, live=lives.ports, workers=1, **limits) as running:
         yield running
 
 

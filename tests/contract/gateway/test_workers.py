@@ -1,5 +1,6 @@
 """A call gets through although one of nginx's workers hangs, or has very many watchers."""
 
+import select
 import socket
 from contextlib import ExitStack
 
@@ -46,3 +47,32 @@ def test_watchers_leave_room_for_calls(started: Apis, monkeypatch: pytest.Monkey
             watchers.enter_context(watcher).sendall(b"GET /live HTTP/1.1\r\nHost: a\r\n\r\n")
             assert client.get("/rpc/echo?words=x").is_success
         assert watcher.recv(12) == b"HTTP/1.1 429"
+
+
+@pytest.mark.parametrize(
+    ("path", "header"),
+    [("/live", ""), ("/rpc/echo", ""), ("/rpc/echo", f"X-API-Key: sr_{'a' * 40}\r\n")],
+)
+def test_a_killed_worker_leaves_nobody_locked_out(path: str, header: str) -> None:
+    port = free_port()
+    with (
+        socket.create_server(("127.0.0.1", port)) as upstream,
+        running_gateway(api=[port], live=[port], workers=1, connections=1, watchers=1) as front,
+        ExitStack() as opened,
+    ):
+
+        def call() -> socket.socket:
+            caller = socket.create_connection(("127.0.0.1", front.gateway.port), PATIENCE_S)
+            request = f"GET {path} HTTP/1.1\r\nHost: a\r\n{header}\r\n"
+            opened.enter_context(caller).sendall(request.encode())
+            return caller
+
+        upstream.settimeout(PATIENCE_S)
+        call()
+        opened.enter_context(upstream.accept()[0])
+        assert call().recv(12) == b"HTTP/1.1 429"
+        worker = psutil.Process(front.workers[0])
+        worker.kill()
+        worker.wait(PATIENCE_S)
+        caller = call()
+        assert select.select([upstream, caller], [], [], PATIENCE_S)[0] == [upstream]
