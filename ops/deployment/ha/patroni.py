@@ -1,7 +1,7 @@
 """A client for Patroni's REST API."""
 
 import ssl
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -73,17 +73,26 @@ class Patroni:
         """Return the cluster's dynamic configuration, which is empty if no Patroni responds."""
         return self._read("/config")
 
+    @cached_property
+    def _order(self) -> list[str]:
+        """The addresses, with the last one that answered first. A silent host costs 5 s a call."""
+        return list(self.addresses)
+
     def _read(self, path: str) -> dict[str, Any]:
+        return next((dict(answer.json()) for _, answer in self._answers(path)), {})
+
+    def _answers(self, path: str) -> Iterator[tuple[str, "httpx.Response"]]:
+        """Ask one member after the other, and yield each address that answers with its response."""
         import httpx
 
-        for address in self.addresses:
+        for address in list(self._order):
             try:
                 answer = self._request("GET", address, path, _TIMEOUT_S)
             except httpx.HTTPError:
                 continue
             if answer.status_code == 200:
-                return dict(answer.json())
-        return {}
+                self._order.sort(key=address.__ne__)
+                yield address, answer
 
     def primary(self) -> Member | None:
         """Return the running leader, or None."""
@@ -113,10 +122,12 @@ class Patroni:
             "Patroni, the failover manager, answers on no host. Check `saferoute status` on the "
             "hosts."
         )
-        for address in self.addresses:
+        # A change that was sent must not be repeated. So send it only to a member that has just
+        # answered, because a frozen one accepts the connection too.
+        for address, _ in self._answers("/cluster"):
             try:
                 answer = self._request(method, address, path, timeout, body)
-            except httpx.ConnectError:
+            except (httpx.ConnectError, httpx.ConnectTimeout):
                 continue
             except httpx.HTTPError as error:
                 raise OperatorError(
@@ -144,7 +155,7 @@ class Patroni:
             f"{scheme}://{address}{path}",
             json=body,
             auth=known,
-            timeout=timeout,
+            timeout=httpx.Timeout(timeout, connect=_TIMEOUT_S),
             verify=self._verify,
         )
 
