@@ -13,14 +13,16 @@ from urllib.parse import urlsplit
 
 import idna
 
-from common.providers import smtp
+from common.providers import smtp, smtp_refusals
 from common.providers.providers_file import MailServer
+from common.providers.smtp_refusals import Cause
 from common.settings import Settings
 from worker.channels import Message, Sent
 from worker.outside.breakers import Service, turn
 from worker.outside.errors import (
     DeadAddressError,
     RefusedError,
+    SenderRefusedError,
     TakenLaterError,
     TryAgainError,
     UnavailableError,
@@ -38,14 +40,13 @@ _HURRIED_REPLY_S = 30.0
 _NOT_AVAILABLE = 421
 _THROTTLED = 454
 """Amazon SES gives this code both for its rate and for its daily quota."""
-_NO_MAILBOX = (550, 551, 553)
-_TRANSACTION_FAILED = 554
 _NOT_SIGNED_IN = (530, 534, 535, 538)
 _ACCOUNT_RETRY_S = 60
-_ENHANCED_CODE = re.compile(rb"[45]\.[0-9]{1,3}\.[0-9]{1,3}(?![.0-9])")
 _LOGIN = "login failed: correct the user, the password and the scheme in the server's address"
 _QUOTA = "the account's quota is used up: wait, or have it raised"
 _SENDER = "the server rejects our sender: check SAFEROUTE_MAIL_FROM, the account, SPF and DKIM"
+_ACCESS = "the server does not let us send there: check the login, and that it relays for this host"
+_UNCLEAR = "the server refuses the e-mail: check its log, the login and SAFEROUTE_MAIL_FROM"
 _VARYING_HEADERS = ("To", "Subject", "Date", "Message-ID")
 _header_class = cache(HeaderRegistry().__getitem__)
 _constant_header = lru_cache(64)(HeaderRegistry())
@@ -139,9 +140,9 @@ class Mail:
         # It is safe to store this error's text, because smtplib writes it and it contains no e-mail
         # address. The text of the other errors is not stored.
         except smtplib.SMTPNotSupportedError as error:
-            raise RefusedError(f"smtp: {error}") from None
+            raise _account_problem(f"smtp: {str(error).rstrip('.')}", _LOGIN) from None
         except smtplib.SMTPResponseException as error:
-            raise _error((error.smtp_code, b""), is_about_us=True) from None
+            raise _error((error.smtp_code, b""), self._sender, is_about_us=True) from None
         except ConnectionRefusedError:
             raise failure("cannot connect to the mail server: connection refused") from None
         except TimeoutError:
@@ -206,50 +207,48 @@ def _transmit(
         if not server.has_extn("smtputf8"):
             raise RefusedError("smtp: the address is not ASCII, and the mail server lacks SMTPUTF8")
         policy, options = _POLICY.clone(utf8=True), ["SMTPUTF8", "BODY=8BITMIME"]
-    _expect(250, server.mail(sender, options), is_about_us=True)
-    _expect(250, server.rcpt(recipient))
-    _expect(354, server.docmd("DATA"))
+    _expect(250, server.mail(sender, options), sender, is_about_us=True)
+    _expect(250, server.rcpt(recipient), sender)
+    _expect(354, server.docmd("DATA"), sender)
     server.send(re.sub(rb"(?m)^\.", b"..", mail.as_bytes(policy=policy)) + b".\r\n")
     server.reply_timeout_s = final_s
-    _expect(250, server.getreply())
+    _expect(250, server.getreply(), sender)
 
 
-def _expect(code: int, reply: tuple[int, bytes], *, is_about_us: bool = False) -> None:
+def _expect(code: int, reply: tuple[int, bytes], sender: str, *, is_about_us: bool = False) -> None:
     # 251 ("will forward") is a success too.
     if reply[0] != code and (code, reply[0]) != (250, 251):
-        raise _error(reply, is_about_us=is_about_us)
+        raise _error(reply, sender, is_about_us=is_about_us)
 
 
 def _account_problem(reason: str, remedy: str) -> TryAgainError:
     return TryAgainError(f"{reason}, {remedy}", _ACCOUNT_RETRY_S, is_account_problem=True)
 
 
-def _error(reply: tuple[int, bytes], *, is_about_us: bool) -> TryAgainError | RefusedError:
-    """Map a reply to an error. 5xx is permanent (RFC 5321), unless an operator can mend its cause.
+def _error(
+    reply: tuple[int, bytes], sender: str, *, is_about_us: bool
+) -> TryAgainError | RefusedError:
+    """Map a reply to an error. It is final only if it blames the mailbox or this one e-mail.
 
-    `is_about_us` means that the server does not know the recipient yet. Of the reply's text, only
-    the enhanced status code (RFC 3463) is kept, because the rest may contain the address.
+    `is_about_us` means that the server does not know the recipient yet.
     """
-    code, found = reply[0], _ENHANCED_CODE.match(reply[1])
-    enhanced = found[0].decode() if found else ""
-    reason = f"smtp: {code} {enhanced}".rstrip()
-    if 500 <= code < 600:
-        if code in _NOT_SIGNED_IN:
-            return _account_problem(reason, _LOGIN)
-        if enhanced == "5.4.5":
-            return _account_problem(reason, _QUOTA)
-        if is_about_us:
-            return _account_problem(reason, _SENDER)
-        # A policy may concern only this recipient's domain, so it must not open the breaker.
-        # Amazon SES gives a bare 554 for a sender that is not verified or has no permission.
-        if enhanced.startswith("5.7.") or (code == _TRANSACTION_FAILED and not enhanced):
-            return TakenLaterError(
-                f"{reason}, {_SENDER}", _ACCOUNT_RETRY_S, is_account_problem=True
-            )
-        is_dead = enhanced.startswith(("5.1.", "5.2.1")) or (code in _NO_MAILBOX and not enhanced)
-        return (DeadAddressError if is_dead else RefusedError)(reason)
-    if code == _THROTTLED and b"quota" in reply[1].lower():
+    refusal = smtp_refusals.read(reply, sender)
+    reason = f"smtp: {refusal}"
+    if refusal.code in _NOT_SIGNED_IN:
+        return _account_problem(reason, _LOGIN)
+    if refusal.enhanced == "5.4.5" or (refusal.code == _THROTTLED and b"quota" in reply[1].lower()):
         return _account_problem(reason, _QUOTA)
-    # Only 421 means that the whole server is unavailable, so only it counts for the circuit
-    # breaker. Other codes concern a single e-mail, sender or mailbox.
-    return TryAgainError(reason) if code == _NOT_AVAILABLE else TakenLaterError(reason)
+    if refusal.code == _NOT_AVAILABLE:
+        return TryAgainError(reason)
+    if refusal.is_permanent and is_about_us:
+        return _account_problem(reason, _SENDER)
+    remedy = {Cause.SENDER: _SENDER, Cause.ACCESS: _ACCESS}.get(refusal.cause)
+    if not refusal.is_permanent and remedy is None:
+        # Such a code concerns a single e-mail or mailbox, so it does not count for the breaker.
+        return TakenLaterError(reason)
+    if refusal.cause is Cause.MAILBOX:
+        return DeadAddressError(reason)
+    if refusal.cause is Cause.MESSAGE:
+        return RefusedError(reason)
+    reason = f"{reason}, {remedy or _UNCLEAR}"
+    return SenderRefusedError(reason, _ACCOUNT_RETRY_S, is_account_problem=True)

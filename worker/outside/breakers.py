@@ -21,7 +21,7 @@ from typing import Any
 
 import psycopg
 
-from worker.outside.errors import HeldBackError, TakenLaterError, TryAgainError
+from worker.outside.errors import HeldBackError, SenderRefusedError, TakenLaterError, TryAgainError
 from worker.runtime import database
 
 _ALARM_TURN_TIMEOUT_S = 0.5
@@ -187,7 +187,7 @@ def _end(
     reason = retry_after = None
     if outcome in ("limited", "failed") and isinstance(error, TryAgainError):
         reason = error.reason
-        if error.retry_after_s is not None:
+        if error.retry_after_s is not None and not isinstance(error, SenderRefusedError):
             retry_after = timedelta(seconds=error.retry_after_s)
     elif not given["is_noted"] or (outcome == "unused" and given["call_id"] is None):
         return

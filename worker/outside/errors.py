@@ -41,6 +41,14 @@ class TakenLaterError(TryAgainError):
     """
 
 
+class SenderRefusedError(TryAgainError):
+    """The provider refused us for this message, and may or may not do so for others.
+
+    It counts as a failure of the provider, but `retry_after_s` delays only this message. Otherwise
+    one recipient's domain could hold back everybody's sign-in codes.
+    """
+
+
 class RefusedError(Exception):
     """A permanent failure. The message must not be retried."""
 

@@ -4,6 +4,7 @@ Findings name hosts, status codes and settings. They never quote a URL or a prov
 may contain a secret.
 """
 
+import secrets
 import smtplib
 import ssl
 from concurrent.futures import ThreadPoolExecutor
@@ -16,13 +17,18 @@ import httpx
 from py_vapid import Vapid02
 from pydantic import SecretStr
 
-from common.providers import firebase, smtp, telegram
+from common.providers import firebase, smtp, smtp_refusals, telegram
 from common.providers.gateways import Gateway
 from common.providers.providers_file import MailServer, problem, providers_file
+from common.providers.smtp_refusals import Cause, Refusal
 from common.settings import Settings
 from common.settings.providers import GEMINI_URL, OPENAI_URL
 from ops.deployment.checklist.context import TIMEOUT_S, Verdicts
 from ops.deployment.install.findings import Level
+
+_NOBODY = "saferoute-check@example.net"
+"""A recipient outside every server's own domains, so that naming it tests the right to relay."""
+_NTFY_BAD_PRIORITY = 40007
 
 
 class ProbeError(Exception):
@@ -32,7 +38,7 @@ class ProbeError(Exception):
 def mail(values: Settings) -> Verdicts:
     """Try the mail server of the settings."""
     assert values.smtp_url is not None
-    yield "ok", _try_mail(values.smtp_url, values.mail_from, "SAFEROUTE_SMTP_URL")
+    yield _try_mail(values.smtp_url, values.mail_from, "SAFEROUTE_SMTP_URL")
 
 
 def listed_providers(values: Settings) -> Verdicts:
@@ -45,7 +51,7 @@ def listed_providers(values: Settings) -> Verdicts:
         setting = f"the url of {entry.name} in SAFEROUTE_PROVIDERS_FILE"
         try:
             if isinstance(entry, MailServer):
-                return "ok", _try_mail(entry.url, entry.mail_from or values.mail_from, setting)
+                return _try_mail(entry.url, entry.mail_from or values.mail_from, setting)
             # A gateway's only known request sends an SMS, so send it no path and no password.
             _send(
                 entry.name, setting, "GET", httpx.URL(entry.url).copy_with(path="/", userinfo=b"")
@@ -59,8 +65,11 @@ def listed_providers(values: Settings) -> Verdicts:
         yield from pool.map(verdict, entries)
 
 
-def _try_mail(address: SecretStr, sender: str | None, setting: str) -> str:
-    """Log in and name the sender, but no recipient. Return what worked, or raise ProbeError."""
+def _try_mail(address: SecretStr, sender: str | None, setting: str) -> tuple[Level, str]:
+    """Log in, name the sender and a recipient, and quit before any e-mail. Raises ProbeError.
+
+    Postfix and Exim judge the sender only once a recipient is named.
+    """
     try:
         url = urlsplit(address.get_secret_value())
         name = f"the mail server {url.hostname or 'localhost'}:{smtp.port(url)}"
@@ -79,17 +88,37 @@ def _try_mail(address: SecretStr, sender: str | None, setting: str) -> str:
         try:
             server.ehlo_or_helo_if_needed()
             options = [] if local.isascii() else ["SMTPUTF8"]
-            code, _ = server.mail(f"{local}@{domain.encode('idna').decode()}", options)
+            mailbox = f"{local}@{domain.encode('idna').decode()}"
+            code, _ = server.mail(mailbox, options)
+            reply = server.rcpt(_NOBODY) if code == 250 else None
         finally:
             smtp.close(server)
     except OSError as error:  # The errors of smtplib and ssl are subclasses.
         raise ProbeError(f"{name} {_mail_failure(error)}: check {setting}") from None
-    if code != 250:
+    if reply is None:
         raise ProbeError(
             f"{name} refuses the sender ({code}): check SAFEROUTE_MAIL_FROM, and the user and "
             f"password in {setting}"
         )
-    return f"{name} accepts {'the login and ' if url.username else ''}the sender"
+    if reply[0] not in (250, 251):
+        return _refused_recipient(name, smtp_refusals.read(reply, mailbox), setting)
+    login = "the login, " if url.username else ""
+    return "ok", f"{name} accepts {login}the sender and a recipient in another domain"
+
+
+def _refused_recipient(name: str, refusal: Refusal, setting: str) -> tuple[Level, str]:
+    login = f"the user and password in {setting}"
+    match refusal.cause:
+        case Cause.SENDER:
+            advice = f"check SAFEROUTE_MAIL_FROM, and {login}"
+            return "problem", f"{name} refuses the sender ({refusal}): {advice}"
+        case Cause.ACCESS | Cause.POLICY:
+            advice = f"check {login}, or let it relay for this host"
+            return "problem", f"{name} does not let us send to others ({refusal}): {advice}"
+        case Cause.MAILBOX:
+            return "ok", f"{name} accepts the sender, and knows that {_NOBODY} does not exist"
+    advice = "look at its log, and send a test message"
+    return "warning", f"{name} refuses {_NOBODY} without a clear reason ({refusal}): {advice}"
 
 
 def _mail_failure(error: OSError) -> str:
@@ -204,11 +233,35 @@ def models(values: Settings) -> Verdicts:
 
 
 def ntfy(values: Settings) -> Verdicts:
-    """Ask the ntfy server for our account, which it also describes for anonymous callers."""
+    """Try to publish with our login, and to read without one, on a topic that nobody knows.
+
+    The message has an invalid priority. ntfy checks our rights first and then rejects it, so the
+    check uses up none of the daily messages that alerts need.
+    """
     assert values.ntfy_url is not None
-    url = f"{values.ntfy_url.get_secret_value().rstrip('/')}/v1/account"
-    _accepted(_request("ntfy", "SAFEROUTE_NTFY_URL", "GET", url), "ntfy", "SAFEROUTE_NTFY_URL")
-    yield "ok", "ntfy answers"
+    setting = "SAFEROUTE_NTFY_URL"
+    url, topic = values.ntfy_url.get_secret_value().rstrip("/"), secrets.token_hex(24)
+    message = {"topic": topic, "message": "saferoute check", "priority": 9}
+    answer = _request("ntfy", setting, "POST", f"{url}/", json=message)
+    if not _is_rejected_for_its_priority(answer):
+        suspects = f"the address and the login in {setting}, and that it may write to every topic"
+        if "id" not in _accepted(answer, "ntfy", suspects):
+            raise ProbeError(f"another site answers in place of ntfy: check {setting}")
+    as_a_contact = httpx.URL(f"{url}/{topic}/json?poll=1").copy_with(userinfo=b"")
+    answer = _request("ntfy", setting, "GET", str(as_a_contact))
+    if not answer.is_success:
+        raise ProbeError(
+            f"contacts cannot read their topics on ntfy (HTTP {answer.status_code}): let everybody "
+            "read, as with `ntfy access everyone '*' read-only`"
+        )
+    yield "ok", "ntfy lets us publish, and lets contacts read without a login"
+
+
+def _is_rejected_for_its_priority(answer: httpx.Response) -> bool:
+    try:
+        return bool(answer.json()["code"] == _NTFY_BAD_PRIORITY)
+    except (ValueError, TypeError, KeyError):
+        return False
 
 
 def telegram_bot(values: Settings) -> Verdicts:

@@ -179,3 +179,20 @@ def test_the_walker_sees_the_addresses_that_do_not_exist(workers: Workers, recor
     workers.start("alarm")
     alert_calls.raise_sos(workers.db)
     wait_until(lambda: len(alert_calls.call(workers.db, "my_unreachable_addresses")) == 2)
+
+
+@pytest.mark.parametrize("text", ["5.1.0 Sender address rejected", "5.7.1 Access denied"])
+def test_a_refused_sender_blames_no_contact_and_is_shown(workers: Workers, recorder, text) -> None:
+    db = workers.db
+    alert_calls.add_contact(db, "ben@mail.example", "email")
+    recorder.behave("refuse", service="email_rcpt", status=550, text=text, times=1)
+    workers.start("alarm")
+    alert_calls.raise_sos(db)
+    failed = "select 1 from core.alert_deliveries where error is not null"
+    wait_until(lambda: db.execute(failed).fetchone())
+    health = "select state, next_try_at, error from ops.outbound_health where service = 'smtp'"
+    ((shown, paused_until, error),) = db.execute(health)
+    assert (shown, paused_until, "SAFEROUTE_MAIL_FROM" in error) == ("failing", None, True)
+    assert not alert_calls.call(db, "my_unreachable_addresses")
+    retried = "select next_attempt_at > now() from core.alert_deliveries where channel = 'email'"
+    assert db.execute(retried).fetchall() == [(True,)]

@@ -10,9 +10,10 @@ from pydantic import SecretStr
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.messaging.providers.messages import MAILBOX, a_message, settings_of
+from tests.support.mail_replies import ABOUT_US, NO_MAILBOX, UNCLEAR, refuse_recipients
 from worker.channels import Sent
 from worker.channels.clients import channels_of
-from worker.outside.errors import RefusedError, TryAgainError
+from worker.outside.errors import DeadAddressError, RefusedError, TryAgainError
 
 
 def test_an_email_arrives_as_it_was_written(stand_ins, channels) -> None:
@@ -112,7 +113,7 @@ def test_nothing_is_sent_unencrypted_by_mistake(stand_ins, url: str, said: str) 
     url = url.replace("HOST", f"127.0.0.1:{stand_ins.smtp_port}")
     # `model_copy` skips the validation of settings, which would refuse a wrong scheme first.
     values = settings_of(stand_ins).model_copy(update={"smtp_url": SecretStr(url)})
-    with pytest.raises(RefusedError, match=re.escape(said)):
+    with pytest.raises((RefusedError, TryAgainError), match=re.escape(said)):
         channels_of(values).send(a_message("email", "zoe@example.org"))
     assert stand_ins.recorder.records("email") == []
 
@@ -173,6 +174,21 @@ def test_a_problem_of_our_account_is_retried_and_names_the_remedy(
     assert "SAFEROUTE_SMTP_URL" in caplog.text
     assert MAILBOX not in caplog.text
     assert channels.send(message)
+
+
+@pytest.mark.parametrize("reply", ABOUT_US + UNCLEAR)
+def test_a_refusal_that_does_not_blame_the_mailbox_is_retried(stand_ins, channels, reply) -> None:
+    refuse_recipients(stand_ins, reply)
+    with pytest.raises(TryAgainError) as raised:
+        channels.send(a_message("email", MAILBOX))
+    assert raised.value.is_account_problem
+
+
+@pytest.mark.parametrize("reply", NO_MAILBOX)
+def test_a_mailbox_is_dead_whatever_its_name(stand_ins, channels, reply) -> None:
+    refuse_recipients(stand_ins, reply)
+    with pytest.raises(DeadAddressError):
+        channels.send(a_message("email", "sender@relay.example"))
 
 
 def test_no_header_can_be_injected(stand_ins, channels) -> None:

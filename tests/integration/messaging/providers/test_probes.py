@@ -1,11 +1,15 @@
 """`saferoute check` logs in to each provider's stand-in, and sends nothing."""
 
+import os
+import shutil
 import socket
 import ssl
+import subprocess
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from typing import Any
 
+import httpx
 import pytest
 
 from common.settings import Settings
@@ -16,8 +20,10 @@ from tests.fixtures.stand_ins import StandIns
 from tests.integration.messaging.providers.messages import settings_of
 from tests.support.certificates import write_certificate
 from tests.support.http_server import respond, serve_http
+from tests.support.mail_replies import ABOUT_US, NO_MAILBOX, UNCLEAR, refuse_recipients
 from tests.support.ports import free_port
 
+NTFY = shutil.which("ntfy")
 NO_TWILIO = dict.fromkeys(("twilio_account_sid", "twilio_auth_token", "twilio_number"))
 NO_MAIL = dict.fromkeys(("smtp_url", "mail_from"))
 
@@ -171,3 +177,62 @@ def test_the_mail_login_is_tried_over_tls(tmp_path: Path, monkeypatch: pytest.Mo
         assert "refuses the user or the password (535)" in said(f"smtp+starttls://{USER}:wrong@")
         assert "refuses the sender (530)" in said("smtp+starttls://")
         assert "does not speak TLS" in said("smtps://")
+
+
+@pytest.mark.parametrize(
+    ("replies", "level"), [(ABOUT_US, "problem"), (UNCLEAR, "warning"), (NO_MAILBOX, "ok")]
+)
+def test_a_refusal_after_the_recipient_is_noticed(stand_ins, replies, level) -> None:
+    for reply in replies:
+        refuse_recipients(stand_ins, reply)
+        assert verdict("e-mail", settings_of(stand_ins)).startswith(level), reply
+    assert stand_ins.recorder.records("email") == []
+
+
+@pytest.mark.parametrize(("status", "body"), [(403, b"{}"), (400, b"{}"), (200, b"<html>")])
+def test_a_server_that_takes_no_ntfy_message_is_a_problem(status: int, body: bytes) -> None:
+    class Closed(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            respond(self, 200, b"{}")
+
+        def do_POST(self) -> None:
+            self.rfile.read(int(self.headers["Content-Length"]))
+            respond(self, status, body)
+
+    with serve_http(Closed) as url:
+        assert verdict("ntfy", Settings(ntfy_url=url)).startswith("problem: ")
+
+
+@pytest.mark.servers
+@pytest.mark.skipif(not NTFY, reason="needs ntfy; `make test-servers` installs it with micromamba")
+@pytest.mark.parametrize(
+    ("access", "login", "said"),
+    [
+        ("read-write", "", "ok: "),
+        ("read-only", "walks:secret@", "ok: "),
+        ("read-only", "walks:wrong@", "problem: ntfy refuses the login (HTTP 401)"),
+        ("read-only", "", "problem: ntfy refuses the login (HTTP 403)"),
+        ("deny-all", "walks:secret@", "problem: contacts cannot read"),
+    ],
+)
+def test_ntfy_must_let_us_publish_and_contacts_read(tmp_path, access, login, said) -> None:
+    address, config = f"127.0.0.1:{free_port()}", tmp_path / "ntfy.yml"
+    config.write_text(
+        f"listen-http: {address}\nauth-file: {tmp_path}/users.db\nauth-default-access: {access}\n"
+        "visitor-message-daily-limit: 1\n"
+    )
+    with (
+        subprocess.Popen([NTFY, "serve", "--config", config]) as server,
+        httpx.Client(transport=httpx.HTTPTransport(retries=8)) as client,
+    ):
+        try:
+            client.get(f"http://{address}/v1/health").raise_for_status()
+            add = [NTFY, "user", "--config", config, "add", "--role=admin", "walks"]
+            subprocess.run(add, env=os.environ | {"NTFY_PASSWORD": "secret"}, check=True)
+            url = f"http://{login}{address}"
+            for _ in range(2):
+                assert verdict("ntfy", Settings(ntfy_url=url)).startswith(said)
+            if said == "ok: ":  # The day's only message is still available.
+                client.post(f"{url}/alerts", content="Help").raise_for_status()
+        finally:
+            server.kill()
