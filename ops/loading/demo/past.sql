@@ -114,23 +114,30 @@ select distinct
 from demo_points as p, demo_city as c
 where not p.is_kept;
 
--- The alerts have ended and have no addresses, so nothing can be sent.
+-- The alerts have ended and have no addresses, so nothing can be sent. Each cause has 20 alerts of each ending, because
+-- analysts are always shown a group of 19 or more.
 with alerts as (
     insert into core.alerts (alert_id, user_id, cause, state, tier, geom, raised_at, due_at, acknowledged_at, ended_at)
     select
         w.user_id as alert_id,
         w.user_id,
-        (array['overdue', 'silence', 'sos'])[1 + w.n % 3],
-        'resolved',
+        (array['overdue', 'sos'])[1 + w.n % 2],
+        e.state,
         1,
         st_lineinterpolatepoint(w.route, 0.5),
         t.raised_at,
         t.raised_at as due_at,
-        t.raised_at + (20 + 3 * w.n) * interval '1 second',
-        t.raised_at + (3 + w.n) * interval '1 minute'
+        t.raised_at + e.answered_after,
+        t.raised_at + e.ended_after
     from demo_walkers as w, demo_month as m,
-        lateral (select m.first_day + w.n * interval '1 day' - interval '2 hours' as raised_at) as t
-    where w.n <= 28
+        lateral (select m.first_day + w.n % 27 * interval '1 day' + interval '22 hours' as raised_at) as t,
+        lateral (
+            values
+            (1, 40, 'resolved', (20 + 3 * w.n) * interval '1 second', (3 + w.n) * interval '1 minute'),
+            (41, 80, 'cancelled', interval '30 seconds', interval '2 minutes'),
+            (81, 120, 'lapsed', null, interval '24 hours')
+        ) as e (first_walker, last_walker, state, answered_after, ended_after)
+    where w.n between e.first_walker and e.last_walker
     returning alert_id, user_id, due_at, acknowledged_at
 )
 
@@ -146,7 +153,7 @@ select
     sha256(uuid_send(alert_id)),
     'en',
     1,
-    'acknowledged',
+    case when acknowledged_at is null then 'sent' else 'acknowledged' end as state,
     due_at,
     due_at as next_attempt_at,
     due_at as queued_at,
@@ -155,6 +162,10 @@ select
 from alerts;
 
 select core.group_alerts(first_day::date) from demo_month;
+
+-- A month's figures are otherwise never counted again. The refresh that follows this script counts the missing month.
+delete from core.alert_figures as f using demo_month as m
+where f.month = m.first_day::date;
 
 -- The operator's page shows the partitions' estimated numbers of rows.
 analyze core.journey_points (cell);

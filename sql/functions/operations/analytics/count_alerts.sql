@@ -12,8 +12,10 @@ from generate_series(
     ),
     now() - interval '1 month 1 day',
     interval '1 month'
-) as m
+) as m;
+
+select core.round_alert_figures(m) from core.unrounded_alert_months() as m;
 $$;
 
 comment on function core.count_alerts() is
-'Computes core.alert_groups for each month that has ended since the last run.';
+'Computes core.alert_groups and core.alert_figures for each month that has ended since the last run.';

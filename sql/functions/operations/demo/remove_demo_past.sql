@@ -23,6 +23,7 @@ begin
     delete from core.journeys as j where j.user_id = any(v_walkers);
     delete from core.counted_people as c where c.user_id = any(v_walkers);
     perform core.group_alerts(m) from unnest(v_months) as m;
+    delete from core.alert_figures as f where f.month = any(v_months);
 end
 $$;
 

@@ -130,9 +130,13 @@ select
     e.highway as kind,
     e.is_lit,
     e.length_m::real as length_m,
-    core.rounded_risk(l.all_density, l.street_density, f.all_factors[1], f.street_factors[1]) as risk_by_day,
-    core.rounded_risk(l.all_density, l.street_density, f.all_factors[2], f.street_factors[2]) as risk_in_the_evening,
-    core.rounded_risk(l.all_density, l.street_density, f.all_factors[3], f.street_factors[3]) as risk_at_night,
+    -- Unlike least, float8smaller keeps an unknown risk null.
+    float8smaller(1, core.uncapped_risk(l.all_density, l.street_density, f.all_factors[1], f.street_factors[1]))::real
+        as risk_by_day,
+    float8smaller(1, core.uncapped_risk(l.all_density, l.street_density, f.all_factors[2], f.street_factors[2]))::real
+        as risk_in_the_evening,
+    float8smaller(1, core.uncapped_risk(l.all_density, l.street_density, f.all_factors[3], f.street_factors[3]))::real
+        as risk_at_night,
     case
         when l.all_density is not null then null
         when (c.city_id, c.imported_at) not in (select
@@ -141,23 +145,30 @@ select
         from core.cell_densities as d) then 'not calculated yet: ask again in an hour'
         else 'no police force reports here'
     end as why_empty,
-    e.geom::geometry (linestring, 4326) as geom
+    e.geom::geometry (linestring, 4326) as geom,
+    e.isolation,
+    e.isolation_reason
 from core.cities as c
 inner join core.road_edges as e on c.city_id = e.city_id
 left join core.road_links as l on e.edge_id = l.edge_id and e.city_id = l.city_id
 left join core.time_of_day_factors as f on l.city_id = f.city_id and l.neighbourhood = f.neighbourhood;
-comment on view analytics.risk_by_street is 'The risk of each street, from 0 to 1. The scale is relative to the city: 1 is the 95th percentile of its streets in an average hour. The risk is calculated from crimes, not from walks. A filter on city reads only that city.';
+comment on view analytics.risk_by_street is 'The risk of each street, from 0 to 1. The scale is relative to the city: 1 is the 95th percentile of its streets in an average hour. The risk is calculated from crimes, not from walks. Higher risks are shown as 1 too, and analytics.ranked_streets tells them apart. A filter on city reads only that city.';
 comment on column analytics.risk_by_street.id is 'The unique id of the piece of street between two junctions. A later import of the map assigns different ids.';
 comment on column analytics.risk_by_street.city is 'The imported city.';
 comment on column analytics.risk_by_street.street is 'The street''s name in OpenStreetMap; null if it has none.';
 comment on column analytics.risk_by_street.kind is 'The OpenStreetMap highway tag.';
-comment on column analytics.risk_by_street.is_lit is 'Whether the street is lit; null if the map does not say.';
+comment on column analytics.risk_by_street.is_lit is 'Whether the street is lit, by the map or by the lamps of a local layer; null if neither says.';
 comment on column analytics.risk_by_street.length_m is 'The length in metres.';
 comment on column analytics.risk_by_street.risk_by_day is 'Risk in an average hour from 06:00 to 18:00, in the city''s time zone.';
 comment on column analytics.risk_by_street.risk_in_the_evening is 'Risk in an average hour from 18:00 to 23:00.';
 comment on column analytics.risk_by_street.risk_at_night is 'Risk in an average hour from 23:00 to 06:00.';
 comment on column analytics.risk_by_street.why_empty is 'The reason why the risk columns are null; null if they have values.';
 comment on column analytics.risk_by_street.geom is 'The street''s line, EPSG:4326.';
+comment on column analytics.risk_by_street.isolation is
+'The share of the street''s length that is isolated, from 0 to 1. It is judged from the map and from lamps, not from '
+'crimes. Routes avoid isolated streets after dark.';
+comment on column analytics.risk_by_street.isolation_reason is
+'The main reason why the street is isolated, such as `unlit`, `park` or `tunnel`; null if no part of it is.';
 
 create or replace view analytics.risk_by_cell_hour as
 select
