@@ -35,7 +35,7 @@ def _refusal(catalogue: Catalogue, code: str) -> RequestError:
 
 async def _serve(known: Settings) -> None:
     allow_files(known.api_connections)
-    backend = Backend(known)
+    backend = Backend(known, "sos" if isinstance(known, alarm_lane.LaneSettings) else "api")
     servers, catalogue, redis = backend.servers, backend.catalogue, backend.redis
     events = Events(backend.live)
     traffic = Traffic(partial(_refusal, catalogue), known.api_connections, events.end)

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import gc
+from functools import partial
 
 from api.callers.admission import Admission
 from api.callers.api_keys import ApiKeys
@@ -21,6 +22,7 @@ from api.rpc.route_engine import RouteEngine
 from api.shared.errors import RequestError
 from api.shared.redis_pipeline import RedisPipeline
 from api.streams.fan_out import FanOut
+from common.heartbeat import Heartbeat, this_program
 from common.redis.client import Redis
 from common.settings import Settings
 
@@ -28,7 +30,8 @@ from common.settings import Settings
 class Backend:
     """Builds the components, and opens and closes their connections to PostgreSQL and Redis."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, kind: str = "api") -> None:
+        """`kind` is the kind of program: api, sos or live."""
         self.servers = Servers(settings, self._functions_changed)
         self.redis = Redis(settings)
         self.catalogue = Catalogue(self.servers)
@@ -55,6 +58,8 @@ class Backend:
             self.route_engine,
         )
         self.live = FanOut(self.servers, self.catalogue, self.redis, self.tokens)
+        program = this_program(settings, kind, settings.admin_port)
+        self._heartbeat = Heartbeat(partial(self.servers.send_heartbeat, program))
         self._reloads: set[asyncio.Task[None]] = set()
 
     async def open(self) -> None:
@@ -65,6 +70,7 @@ class Backend:
         self.live.open()
         self.route_engine.open()
         self.overload.open()
+        self._heartbeat.start()
         # Exclude the objects created so far from garbage collection. They live as long as the
         # process, and rescanning them paused all requests for 30 ms.
         gc.freeze()
@@ -75,6 +81,7 @@ class Backend:
         await self.live.close()
         await self.route_engine.close()
         await self._group_commit.close()
+        await self._heartbeat.stop()
         await self.servers.close()
         # Close the publisher only after the components above, because they may publish live
         # messages until they have stopped.

@@ -19,9 +19,11 @@ import uvloop
 from prometheus_client import Gauge, start_http_server
 
 from common.graphs import processor
+from common.heartbeat import Heartbeat
 from common.settings import Settings, faults, settings
 from common.system import logs
 from routing.backoff import Backoff
+from routing.heartbeat import Reporter
 from routing.keeper import Keeper
 from routing.searchers import fork
 from routing.server import Server
@@ -34,6 +36,9 @@ async def _serve(known: Settings, keeper: socket.socket) -> bool:
     server = Server()
     listening = await server.listen(known.route_engine)
     metrics, thread = start_http_server(known.admin_port, known.admin_host)
+    reporter = Reporter(known)
+    heartbeat = Heartbeat(reporter.send)
+    heartbeat.start()
     following = asyncio.create_task(server.follow(keeper))
     for sign in (signal.SIGTERM, signal.SIGINT):
         asyncio.get_running_loop().add_signal_handler(sign, following.cancel)
@@ -45,6 +50,8 @@ async def _serve(known: Settings, keeper: socket.socket) -> bool:
         listening.close()
         server.close()
         keeper.shutdown(socket.SHUT_RDWR)  # This wakes the thread that reads from it.
+        await heartbeat.stop(on_purpose=following.cancelled())
+        await reporter.close()
     # The next keeper is forked from this process, which must have no other threads by then.
     metrics.shutdown()
     metrics.server_close()

@@ -16,6 +16,7 @@ from celery import signals
 from celery.apps.beat import Beat
 from celery.exceptions import CPendingDeprecationWarning
 
+from common.heartbeat import this_program
 from common.providers import providers_file
 from common.security import tls
 from common.settings import faults, settings
@@ -23,7 +24,7 @@ from common.system import logs
 from worker.app import QUEUES, app, transport_options
 from worker.channels import telemetry
 from worker.monitoring import health, metrics
-from worker.runtime import database, warming
+from worker.runtime import database, heartbeat, warming
 
 
 def main(words: list[str]) -> int | None:
@@ -37,9 +38,7 @@ def main(words: list[str]) -> int | None:
     warnings.filterwarnings("ignore", category=CPendingDeprecationWarning)
     match words:
         case ["beat"]:
-            metrics.serve(settings())
-            app.conf.include = []  # Beat queues tasks by name, so it needs none of their code.
-            Beat(app=app, quiet=True, loglevel="WARNING").run()
+            _schedule()
         case ["check"]:
             return health.check()
         case [queue] if queue in QUEUES:
@@ -50,6 +49,16 @@ def main(words: list[str]) -> int | None:
             )
             return 2
     return None
+
+
+def _schedule() -> None:
+    """Run the scheduler. Celery returns after SIGTERM, and raises an error after a failure."""
+    metrics.serve(settings())
+    app.conf.include = []  # Beat queues tasks by name, so it needs none of their code.
+    program = this_program(settings(), "worker-beat", settings().worker_metrics_port)
+    with heartbeat.beating(program):
+        Beat(app=app, quiet=True, loglevel="WARNING").run()
+        heartbeat.note_stop()
 
 
 def _work(queue: str) -> int | None:
@@ -76,7 +85,10 @@ def _work(queue: str) -> int | None:
         without_mingle=True,
         without_heartbeat=True,
     )
-    worker.start()
+    # Report the stop at once, because a worker may be killed while it finishes a long task.
+    signals.worker_shutting_down.connect(heartbeat.note_stop)
+    with heartbeat.beating(this_program(settings(), f"worker-{queue}")):
+        worker.start()
     return cast(int | None, worker.exitcode)
 
 

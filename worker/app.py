@@ -18,11 +18,12 @@ from celery.worker.consumer import Consumer as CeleryConsumer
 from celery.worker.state import maybe_shutdown
 from kombu import Connection, Exchange
 from kombu import Queue as KombuQueue
+from kombu.asynchronous import Hub
 
 from common.settings import Settings, settings
 from common.system import logs
 from common.system.paths import HOME
-from worker.runtime import schedule
+from worker.runtime import heartbeat, schedule
 
 # Our subclass of kombu's pgmq transport, which is used for the broker URL pgmq://.
 PGMQ = "worker.runtime.broker:Transport"
@@ -78,14 +79,28 @@ class Consumer(CeleryConsumer):
                 error,
             )
 
+        def keep_waiting() -> None:
+            heartbeat.note_turn()
+            maybe_shutdown()
+
         return conn.ensure_connection(
             log_retry,
             None,
             interval_start=0.2,
             interval_step=0.5,
             interval_max=3,
-            callback=maybe_shutdown,
+            callback=keep_waiting,
         )
+
+    def perform_pending_operations(self) -> None:
+        """Note a turn of the main loop that Celery uses for PostgreSQL."""
+        heartbeat.note_turn()
+        super().perform_pending_operations()
+
+    def register_with_event_loop(self, hub: Hub) -> None:
+        """Note the turns of the main loop that Celery uses for Redis."""
+        hub.call_repeatedly(1, heartbeat.note_turn)
+        super().register_with_event_loop(hub)
 
 
 def application(values: Settings) -> Celery:

@@ -1,6 +1,7 @@
 """The monitoring connection to a database server. It runs no API calls.
 
-It reads the server's WAL position, and is notified when a SQL function's definition changes.
+It reads the server's WAL position, and is notified when a SQL function's definition changes. It
+also sends the heartbeats, which thus neither take a call's connection nor queue in an overload.
 
 It also holds an advisory lock, called this process's "place". Each server has only
 SAFEROUTE_API_PROCESSES such locks, and a process may use the server only while it holds one of
@@ -20,6 +21,7 @@ import asyncpg
 from api.database.consistency import Position
 from api.database.logins import connect
 from api.shared.timeouts import timeout_without_lag
+from common.heartbeat import Program
 
 CHANNEL = "saferoute_catalogue"
 """The LISTEN/NOTIFY channel on which the database announces changes to what the API caches, such as
@@ -58,6 +60,7 @@ _IDENTITY = "select pg_postmaster_start_time()"
 
 It uses the server's start time, because several servers may share one network address.
 """
+_NOTE_HEARTBEAT = "select tasks.note_heartbeat($1, $2, $3, $4, $5)"
 _READ_POSITION = "select is_standby, timeline, lsn from ops.wal_position()"
 # This query omits the timeline, which is slower to read and changes only with a promotion.
 _READ_LSN = """
@@ -174,6 +177,13 @@ class Monitor:
         except BaseException:
             connection.terminate()
             raise
+
+    async def send_heartbeat(self, program: Program, is_stopped: bool) -> float:
+        """Send a heartbeat, and return the seconds until the next. Raises one of UNREACHABLE."""
+        async with timeout_without_lag(PRIMARY_TIMEOUT), self._turn:
+            if self._connection is None:
+                raise asyncpg.InterfaceError("The monitoring connection to PostgreSQL is closed.")
+            return float(await self._connection.fetchval(_NOTE_HEARTBEAT, *program, is_stopped))
 
     def cut(self) -> None:
         """Close the connection, which releases this process's advisory lock (its place)."""

@@ -85,7 +85,7 @@ class Server:
         self._settling: set[asyncio.Task[None]] = set()
         # Connections whose last commit did not wait for the standbys.
         self._not_on_standbys: set[asyncpg.Connection] = set()
-        self._monitor = Monitor(where, settings.places, self._mark_gone, changed)
+        self.monitor = Monitor(where, settings.places, self._mark_gone, changed)
         self._nudged = asyncio.Event()
         self._refusal: str | None = None
         self.busy = 0
@@ -112,7 +112,7 @@ class Server:
             position=position,
             lag_s=round(self.lag_s, 3),
             reads=self.reads,
-            place=self._monitor.place,
+            place=self.monitor.place,
             size=self._size,
             open=len(self._opened),
             busy=self.busy - waiting,
@@ -123,9 +123,9 @@ class Server:
         """Poll the server, and update its state and position."""
         before = self.state
         try:
-            seen = await self._monitor.look()
+            seen = await self.monitor.look()
         except UNREACHABLE as error:
-            self._monitor.cut()
+            self.monitor.cut()
             self._mark_gone()
             # Abort the running calls, which a frozen or cut-off server would never answer.
             if isinstance(error, TimeoutError):
@@ -134,12 +134,12 @@ class Server:
             self._log_if_refused(error)
             return
         self.position, self.seen_at = seen.position, time.monotonic()
-        if self._monitor.place is None:
+        if self.monitor.place is None:
             if before != "full":
                 self._mark_gone("full")
             # Other API processes use up the server's connection budget, so this one may not use it.
             # Disconnect until the next poll.
-            self._monitor.cut()
+            self.monitor.cut()
             self._log_refusal(
                 f"{self._processes} other API processes and live gateways already share its "
                 "connections. Stop one, or raise SAFEROUTE_API_PROCESSES"
@@ -180,7 +180,7 @@ class Server:
 
     def close(self) -> None:
         """Close all connections."""
-        self._monitor.cut()
+        self.monitor.cut()
         self._mark_gone()
         for connection in list(self._opened):
             self._drop(connection)
@@ -190,13 +190,13 @@ class Server:
 
         If the server cannot be reached, raise one of the exceptions in `UNREACHABLE`.
         """
-        return await self._monitor.position()
+        return await self.monitor.position()
 
     async def reaches(self, position: Position) -> bool:
         """Return whether the standby has replayed up to this position, waiting briefly for it."""
         if self.position.covers(position):
             return True
-        if self.position.timeline < position.timeline or not await self._monitor.reaches(position):
+        if self.position.timeline < position.timeline or not await self.monitor.reaches(position):
             return False
         if self.state == "standby" and position.lsn > self.position.lsn:
             self.position = Position(self.position.timeline, position.lsn)
@@ -237,14 +237,14 @@ class Server:
         return None
 
     def _is_usable(self, connection: asyncpg.Connection) -> bool:
-        is_current = self._opened.get(connection, 0) >= self._monitor.watched_since
+        is_current = self._opened.get(connection, 0) >= self.monitor.watched_since
         return is_current and not connection.is_closed()
 
     async def _open(self, is_priority: bool) -> asyncpg.Connection:
         connection = await logins.connect(self._where[is_priority])
         # A pooler leads to only one server, and this check could wait long in its queue.
         if not self._is_pooled:
-            await self._monitor.confirm(connection)
+            await self.monitor.confirm(connection)
         return connection
 
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:

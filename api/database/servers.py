@@ -25,6 +25,7 @@ from api.database.states import STATES, ReadCancelledError, Report, ServerGoneEr
 from api.shared.alarm_lane import LaneSettings
 from api.shared.errors import unavailable
 from api.shared.metrics import READS, REPLICA_WAITS, WRITE_WAITS
+from common.heartbeat import Program
 from common.settings import Settings
 
 _LOOK_EVERY = 0.5  # seconds between two polls of a server
@@ -221,6 +222,12 @@ class Servers:
             with contextlib.suppress(*UNREACHABLE):
                 return await self._primary.committed()
         return None
+
+    async def send_heartbeat(self, program: Program, is_stopped: bool) -> float:
+        """Send a heartbeat, and return the seconds until the next. Raises one of UNREACHABLE."""
+        if self._primary is None:
+            raise ConnectionError("There is no primary.")
+        return await self._primary.monitor.send_heartbeat(program, is_stopped)
 
     async def fetch_all(self, *queries: tuple[Any, ...]) -> list[list[asyncpg.Record]]:
         """Run all the queries on the same server, and return the rows of each.

@@ -42,7 +42,7 @@ class Gateway:
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
-        self.backend = Backend(settings)
+        self.backend = Backend(settings, "live")
         self.live = self.backend.live
         self.points = Points(
             *(self.backend.log, self.backend.catalogue),

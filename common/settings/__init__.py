@@ -332,11 +332,12 @@ class Settings(FileSettings, BackupSettings, ProcessSettings, OwnServers, Provid
 
     @property
     def worker_conninfo(self) -> str:
-        """Connection string of `worker` on the primary.
+        """Connection string of `worker` on the primary."""
+        return self.watchful_conninfo("worker", self.worker_password)
 
-        TCP timeouts drop an unresponsive server after about 10 s, so that a worker does not hang.
-        """
-        known = self.conninfo("worker", self.worker_password)
+    def watchful_conninfo(self, user: str, password: SecretStr | None) -> str:
+        """Return a connection string for the primary that drops a lost server after about 10 s."""
+        known = self.conninfo(user, password)
         silence = "keepalives_idle=5 keepalives_interval=2 keepalives_count=3"
         return f"{known} {silence} tcp_user_timeout=10000"
 

@@ -18,6 +18,7 @@ from ops.deployment import target
 from ops.deployment.local import recovery as local_recovery
 from ops.deployment.local.profile import find_profile
 from ops.people import erasure
+from ops.servers import heartbeats
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
@@ -191,6 +192,7 @@ def _apply(file: Path, without: list[str]) -> None:
         carry_over.confirm_lost_decisions(_WITHOUT)
     with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
         refused = carry_over.replay(connection, file, without)
+        heartbeats.forget_all(connection)
     erasure.finish_open()
     carry_over.exit_if_refused(refused, file)
     typer.echo(f"Applied. {file} holds personal data, so delete it with `shred -u`.")

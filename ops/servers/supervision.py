@@ -13,6 +13,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from http.client import HTTPException
 from pathlib import Path
+from signal import SIGCONT
 from typing import Any, NoReturn
 from xmlrpc.client import Fault, ServerProxy
 
@@ -233,6 +234,12 @@ class Supervisor:
     def signal_process(self, name: str, signal: str) -> None:
         """Send a signal, such as HUP, to a running program."""
         self._call_for("signalProcess", name, signal)
+
+    def thaw(self, name: str) -> None:
+        """Let a program and its children go on, if a signal has stopped them."""
+        if pid := self.process(name).pid:
+            with contextlib.suppress(OSError):
+                os.killpg(pid, SIGCONT)
 
     def process(self, name: str) -> Process:
         """Return the state of one program."""

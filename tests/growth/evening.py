@@ -119,6 +119,7 @@ def _claim(town: MeteredTown, zoe: Walker) -> None:
         where state = 'queued' and claim_id is null""")
     town.run("tasks.nudge", 100)
     town.run("tasks.wait_for_task", "alarm", "0", "0")
+    town.run("tasks.note_heartbeat", "server", "worker-alarm-1", "worker-alarm", "stack", False)
 
 
 def _try_every_call(town: MeteredTown, zoe: Walker, *actors: str, only: str = "") -> None:

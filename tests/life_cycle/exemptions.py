@@ -32,6 +32,7 @@ _REASONS = {
         tasks.begin_self_test, tasks.fail_self_test, tasks.finish_self_test
     """,
     "It only reads the server's statistics.": "tasks.vacuum_holders",
+    "It writes only that a program runs.": "tasks.note_heartbeat",
     "It only waits.": "tasks.wait_for_task",
     "It rolls back all that it writes, for a made-up walker.": "tasks.rehearse_alarm",
     "It writes only what the operator has been e-mailed.": """

@@ -4,7 +4,7 @@ import os
 import select
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import cache, lru_cache
+from functools import cache
 from threading import Lock
 from typing import Any
 
@@ -28,6 +28,10 @@ _GATE = b"with gate as (select from tasks.gate) "
 PostgreSQL locks what an unused WITH query names, but neither runs it nor checks privileges on it.
 """
 _LOCK = Lock()
+# The bulk worker may fork while its heartbeat holds the lock, which the child would never get.
+os.register_at_fork(
+    before=_LOCK.acquire, after_in_parent=_LOCK.release, after_in_child=_LOCK.release
+)
 _CONNECTION_ERRORS = (
     psycopg.OperationalError,
     psycopg.InterfaceError,
@@ -126,13 +130,13 @@ def _connection() -> Iterator[psycopg.Connection[Any]]:
 
 def _pool() -> ConnectionPool[psycopg.Connection[Any]]:
     """Return this process's connection pool. The pool is cached by process id, so that a forked
-    bulk worker does not use its parent's connections.
+    bulk worker neither uses nor closes its parent's connections.
     """
     with _LOCK:
         return _opened(os.getpid())
 
 
-@lru_cache(1)
+@cache
 def _opened(_process: int) -> ConnectionPool[psycopg.Connection[Any]]:
     return ConnectionPool(
         settings().worker_conninfo,

@@ -6,6 +6,8 @@ from typing import Any
 
 from celery import beat
 
+from worker.runtime import heartbeat
+
 _LOG = logging.getLogger("saferoute.worker")
 _STEP_S = 2
 """A smaller step delays a task by less than the time between two sweeps."""
@@ -29,6 +31,7 @@ class Scheduler(beat.Scheduler):
 
     def tick(self, *arguments: Any, **options: Any) -> Any:
         """Queue the next task if it is due, and return the seconds until the next call."""
+        heartbeat.note_turn()
         step_s = _clock_offset_s() - self._offset_s
         self._offset_s += step_s
         if abs(step_s) > _STEP_S:

@@ -21,7 +21,7 @@ from ops.deployment.local import databases, preflight, startup
 from ops.deployment.local.profile import Profile
 from ops.deployment.local.unfinished import changes, forget, note, read_note, write_note
 from ops.people import erasure
-from ops.servers import passwords
+from ops.servers import heartbeats, passwords
 from ops.servers.postgres import Server
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
@@ -183,6 +183,8 @@ def _finish(profile: Profile, changed: bool) -> None:
     # The restore is complete, so delete its note file now. If this command is interrupted after
     # this point, `saferoute stack up` is enough to start the remaining programs.
     forget(profile)
+    with upkeep.connect() as connection:
+        heartbeats.forget_all(connection)
     startup.start_services(profile, changed)
     try:
         with step("Backing up the restored database"):

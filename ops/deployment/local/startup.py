@@ -25,7 +25,7 @@ from ops.deployment.local import (
 )
 from ops.deployment.local.profile import Profile, find_profile
 from ops.deployment.local.programs import supervisors_configuration
-from ops.servers import alarm_calls, connections
+from ops.servers import alarm_calls, connections, heartbeats
 from ops.servers import roll as rolling
 from ops.servers.counts import Budget
 from ops.servers.ports import listens, refuse_taken_ports
@@ -250,14 +250,17 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
     """Start the route engine, the API, the live gateways and the workers.
 
     Processes that are already running are restarted one by one if their code, the settings or the
-    schema changed, or if they do not become ready.
+    schema changed, or if they are silent or do not become ready.
     """
     supervisor = profile.supervisor
     _stop_outdated_trial_programs(profile)
     running = {process.name for process in supervisor.processes() if process.runs}
     for process in profile.processes:
-        if process.name not in running:
+        if process.name in running:
+            supervisor.thaw(process.name)
+        else:
             supervisor.start_process(process.name)
+    silent = heartbeats.silent_among(profile.programs) if profile.nodes else set()
     titles = {"routing": "Route engine", "api": "API and live gateways", "worker": "Workers"}
     for package, title in titles.items():
         wanted, mark = profile.code_digest(package), f"{package}-code"
@@ -267,7 +270,8 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
             for member in sorted(members(profile), key=lambda each: each.program in running):
                 if member.package != package:
                     continue
-                if member.program in running and (is_outdated or member.is_stuck()):
+                must_restart = is_outdated or member.program in silent
+                if member.program in running and (must_restart or member.is_stuck()):
                     supervisor.stop_process(member.program)
                 rolling.start(member)
         profile.remember(mark, wanted)

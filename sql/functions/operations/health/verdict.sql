@@ -12,6 +12,8 @@ begin
     with found as (
         select c.* from core.alert_concerns() as c
         union all
+        select c.* from core.program_concerns() as c
+        union all
         select c.* from core.worker_concerns() as c
         union all
         select c.* from core.self_test_concerns() as c

@@ -11,7 +11,7 @@ from (
         2, 'unanswered', 'unanswered', 'Unanswered alerts', true, 'how-to/look-after-alerts',
         'no alert waits for an answer'
     ),
-    (3, 'programs', 'programs', 'Programs', true, 'how-to/troubleshoot', 'every program reports that it runs'),
+    (3, 'programs', 'programs', 'Programs', true, 'how-to/run-workers', 'every program reports that it runs'),
     (
         4, 'workers', 'workers', 'Workers', true, 'how-to/run-workers',
         'no task, watched walk or alert waits for a worker'

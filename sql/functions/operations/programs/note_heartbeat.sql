@@ -1,0 +1,28 @@
+create or replace function tasks.note_heartbeat(
+    p_host text, p_name text, p_kind text, p_manager text, p_is_stopped boolean
+) returns float8
+language plpgsql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+-- An API process also reads an SOS's WAL position on this connection, so a heartbeat gives way to any lock.
+set lock_timeout = '20ms'
+as $$
+declare
+    v_pause constant interval := core.threshold_time('program_silent_red_s') / 3;
+begin
+    -- Wait neither for the disk nor for a standby. The next heartbeat replaces one that is lost.
+    set local synchronous_commit = off;
+    update core.programs as p set
+        manager = p_manager, is_stopped = p_is_stopped, heard_at = now(), counted_from = now()
+    where p.host = p_host and p.name = p_name and p.heard_at between now() - 2 * v_pause and now();
+    if not found then
+        perform core.restart_silences(2 * v_pause);
+        perform core.admit_program(p_host, p_name, p_kind, p_manager, p_is_stopped);
+    end if;
+    return extract(epoch from v_pause);
+end
+$$;
+
+comment on function tasks.note_heartbeat(text, text, text, text, boolean) is
+'Records that a program runs, or that it is being stopped on purpose. Returns the seconds until its next heartbeat.';
+alter function tasks.note_heartbeat(text, text, text, text, boolean) owner to saferoute_tasks;
+grant execute on function tasks.note_heartbeat(text, text, text, text, boolean) to worker, authenticator;

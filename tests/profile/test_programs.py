@@ -1,0 +1,63 @@
+"""The command that the concern `programs` names brings a program back."""
+
+import os
+import re
+import signal
+from collections.abc import Iterator
+
+import pytest
+
+from ops.servers.supervision import Supervisor
+from tests.support.command import saferoute
+from tests.support.stack import Stack
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.servers
+SET = "update ops.thresholds set amount = %s where name = %s"
+CONCERNS = "select says, remedy from ops.verdict(true) where concern = 'programs' and state = 'red'"
+
+
+@pytest.fixture(autouse=True)
+def short_absence(stack: Stack) -> Iterator[None]:
+    with stack.connect("admin", "primary") as db:
+        db.execute(SET, [15, "program_absent_red_s"])
+    yield
+    with stack.connect("admin", "primary") as db:
+        db.execute(SET, [60, "program_absent_red_s"])
+
+
+def concerns(stack: Stack) -> dict[str, str]:
+    """Return the remedy for each program that a concern names."""
+    with stack.connect("admin", "primary") as db:
+        return {re.search(r"(\S+) on ", says)[1]: remedy for says, remedy in db.execute(CONCERNS)}
+
+
+def test_the_remedy_revives_frozen_and_stopped_programs(stack: Stack) -> None:
+    supervisor = Supervisor(stack.folder)
+    frozen = ("api-2", "sos", "live-1", "routing", "worker-alarm-1", "worker-bulk", "worker-beat")
+    assert not concerns(stack)
+    pids = stack.processes()
+    supervisor.stop_process("worker-default")
+    for name in frozen:
+        os.killpg(pids[name], signal.SIGSTOP)
+    try:
+        wait_for(lambda: concerns(stack).keys() == {*frozen, "worker-default"}, "all are named")
+        [command] = {re.search("`saferoute (.*?)`", each)[1] for each in concerns(stack).values()}
+        result = saferoute(*command.split(), **stack.environment)
+        assert result.returncode == 0, result.stderr
+        wait_for(lambda: not concerns(stack), "the concern ends")
+    finally:
+        for name in frozen:
+            supervisor.thaw(name)
+    assert stack.processes()["api-1"] == pids["api-1"]
+
+
+def test_a_dead_program_that_is_no_longer_wanted_is_forgotten(stack: Stack) -> None:
+    with stack.connect("admin", "primary") as db:
+        db.execute("""
+            select tasks.note_heartbeat(host, 'api-9', kind, manager, false)
+            from core.programs where name = 'api-1'""")
+    stack.up()
+    with stack.connect("admin", "primary") as db:
+        found = db.execute("select state from ops.programs where name = 'api-9'").fetchall()
+    assert found == [("stopped",)]
