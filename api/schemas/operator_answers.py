@@ -180,6 +180,14 @@ COMPONENTS: dict[str, Schema] = {
             )
         ),
     ),
+    "Closure": record(
+        closure_id=WHOLE,
+        city=TEXT,
+        name=nullable(TEXT),
+        starts_at=nullable(TIME),
+        ends_at=nullable(TIME),
+        ways=list_of(record(name=nullable(TEXT), highway=TEXT, level=WHOLE, length_m=NUMBER)),
+    ),
     "Decision": record(report_id=ID, kind=TEXT, was=_INCIDENT_STATE, state=_INCIDENT_STATE),
 }
 
@@ -192,5 +200,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "operator_spending": ref("Spending"),
         "incidents_to_moderate": ref("Moderation"),
         "decide_incidents": list_of(ref("Decision")),
+        "close_way": ref("Closure"),
+        "reopen_way": ref("Closure"),
     },
 }

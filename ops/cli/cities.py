@@ -169,7 +169,7 @@ def rename(
 
 @app.command()
 def remove(name: Name, dry_run: DryRun = False, yes: Yes = False) -> None:
-    """Remove a city with its streets, places, crimes, risk and regions.
+    """Remove a city with its streets, places, layers, crimes, risk and regions.
 
     People's walks, alerts and reports stay. So do crimes that another city has imported too.
     """
@@ -244,7 +244,7 @@ def remove_areas(
 def _remove_city(connection: psycopg.Connection, name: str, *, dry_run: bool, yes: bool) -> None:
     city_id = city_id_of(connection, name)
     [city] = upkeep.rows(connection, _LIST, {"name": name})
-    confirm(f"Remove {name} with its map and crimes?", yes or dry_run)
+    confirm(f"Remove {name} with its map, layers and crimes?", yes or dry_run)
     with connection.transaction(force_rollback=dry_run):
         removed = _remove_crimes(connection, city_id, city["sources"])
         if not dry_run:

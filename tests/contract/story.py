@@ -39,6 +39,7 @@ cross join jsonb_to_recordset(a.stretches) as s (cell text, figures jsonb)
 where s.figures <> '{}'
 on conflict do nothing
 """
+_CORNER = "select st_x(geom), st_y(geom) from core.road_vertices order by vertex_id limit 1"
 _BLOCKED = "update core.contacts set blocked_by = '+15005550006'"
 _REPORTS = {
     "failed": "update core.reports set state = 'failed', error = 'too large', ended_at = now()",
@@ -358,4 +359,8 @@ class Story:
         refusal = {"state": "refused", "reason": "There is no bridge."}
         kim.call("decide_incidents", report_ids=[waiting["report_id"]], **refusal)
         kim.call("incidents_to_moderate", state="refused")
+        [[lon, lat]] = self.database.execute(_CORNER)
+        for more in ({}, {"name": "Works", "starts_at": FRIDAY_NIGHT, "ends_at": minutes_ago(-60)}):
+            closure = kim.call("close_way", lon=lon, lat=lat, **more)
+            kim.call("reopen_way", closure_id=closure["closure_id"])
         self.robin.call("my_incident_reports")

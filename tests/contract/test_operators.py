@@ -1,6 +1,7 @@
 """The functions behind the operator's page accept only operators' tokens."""
 
 import re
+from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -9,7 +10,10 @@ import psycopg
 import pytest
 
 from tests.support.answers import assert_error
+from tests.support.layer_town import EAST, NORTH, SOUTH, WEST, length, load_town
+from tests.support.postgres import conninfo
 from tests.support.serving import bearer
+from tests.support.sketch import degrees
 
 CALLS = [
     "operator_concerns",
@@ -19,6 +23,11 @@ CALLS = [
     "operator_spending",
     "incidents_to_moderate",
 ]
+WRITES = {
+    "decide_incidents": {"report_ids": [], "state": "accepted"},
+    "close_way": {"lon": 0, "lat": 0},
+    "reopen_way": {"closure_id": 1},
+}
 WALKER = UUID("0192f0c1-0000-4000-8000-00000000000a")
 
 
@@ -40,9 +49,9 @@ def test_manual_pages_that_responses_refer_to_exist(client: httpx.Client, name: 
         assert "<h1" in shown.text
 
 
-@pytest.mark.parametrize("name", [*CALLS, "decide_incidents"])
+@pytest.mark.parametrize("name", [*CALLS, *WRITES])
 def test_anonymous_callers_and_walkers_are_refused(client: httpx.Client, name: str) -> None:
-    arguments = {"report_ids": [], "state": "accepted"} if name == "decide_incidents" else {}
+    arguments = WRITES.get(name, {})
     assert_error(client.post(f"/rpc/{name}", json=arguments), 401, "42501")
     walker = bearer("authenticated", sub=str(WALKER))
     assert_error(client.post(f"/rpc/{name}", json=arguments, headers=walker), 403, "42501")
@@ -105,3 +114,25 @@ def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Clien
         "reference/%2e%2e",
     ):
         assert_error(client.get(f"/manual/{path}"), 404, "PGRST125")
+
+
+def test_a_way_is_closed_and_reopened(
+    app: httpx.Client, database: psycopg.Connection, tmp_path: Path
+) -> None:
+    def refusal(name: str, **arguments: Any) -> httpx.Response:
+        return app.post(f"/rpc/{name}", json=arguments, headers=bearer("web_operator"))
+
+    load_town(conninfo(database), tmp_path)
+    lon, lat = degrees((200, 0))
+    closure = call(app, "close_way", lon=lon, lat=lat, level=-1, name="Flooded")
+    assert [(way["name"], way["level"]) for way in closure["ways"]] == [("Underpass", -1)]
+    assert (length(database, WEST, EAST), length(database, SOUTH, NORTH)) == (600, 600)
+    assert call(app, "close_way", lon=lon, lat=lat, level=-1, name="Flooded") == closure
+    assert_error(refusal("close_way", lon=lon, lat=lat, level=1), 422, "SR165")
+    assert_error(refusal("close_way", lon=lat, lat=lon), 422, "SR014")
+    assert_error(refusal("close_way", lon=lon, lat=lat, ends_at="2020-01-01T00:00Z"), 400, "SR018")
+
+    assert call(app, "reopen_way", closure_id=closure["closure_id"]) == closure
+    assert length(database, WEST, EAST) == 400
+    assert_error(refusal("reopen_way", closure_id=closure["closure_id"]), 404, "SR166")
+    database.execute("delete from core.cities where name = 'Town'")

@@ -39,6 +39,7 @@ def _maps(town: MeteredTown, zoe: Walker) -> None:
     for name in ("crimes_near", "help_nearby", "place_at", "risk_at"):
         run(f"api.{name}", LON, LAT)
     run("api.cities")
+    run("api.reopen_way", run("api.close_way", LON, LAT)["closure_id"])
     run("api.local_facts", None, LON, LAT)
     run("api.reachable_safely", LON, LAT, 2)
     run("api.search_places", "station", LON, LAT)

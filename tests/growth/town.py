@@ -22,6 +22,7 @@ where p.prorettype <> 'trigger'::regtype and (
 union all
 select 'api.' || viewname from pg_views where schemaname = 'api'
 """
+_OF_OPERATORS = ("api.operator_", "api.incidents_to", "api.decide_", "api.close_", "api.reopen_")
 _WARM_UPS = 5
 """PostgreSQL may switch to a generic plan at a statement's sixth run, as it will in production."""
 _SLOW = ("api.help_nearby", "api.operator_partitions", "tasks.note_counters")
@@ -70,7 +71,7 @@ class MeteredTown(Town):
     ) -> Any:
         """Call a function, record its cost, and return its result."""
         function, statement = self.functions[name], self.statement(name, arguments, user_id)
-        if name.startswith(("api.operator_", "api.incidents_to", "api.decide_")):
+        if name.startswith(_OF_OPERATORS):
             statement = statement.replace('"authenticated"', '"web_operator"')
         result = self.execute(name, statement, is_kept=is_kept)
         return json.loads(result) if result and function.returns_json else result

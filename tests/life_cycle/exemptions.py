@@ -14,7 +14,8 @@ _REASONS = {
     """,
     "Only operators may call it, and it changes no alert or watch.": """
         api.decide_incidents, api.incidents_to_moderate, api.operator_concerns,
-        api.operator_limits, api.operator_partitions, api.operator_queues, api.operator_spending
+        api.operator_limits, api.operator_partitions, api.operator_queues, api.operator_spending,
+        api.close_way, api.reopen_way
     """,
     "It returns a finished export. The two worlds compare the rows that an export is made of.": """
         api.report_content, GET /reports/{id:uuid}

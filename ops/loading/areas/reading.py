@@ -6,7 +6,7 @@ import warnings
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
-from typing import IO, Any
+from typing import IO, Any, NamedTuple
 
 from ops.loading.areas import kml, limits
 from ops.loading.crimes import decoding, files, geojson, kinds, layers, sources, tables
@@ -15,9 +15,9 @@ from ops.loading.crimes.formats import FileError, plain
 KINDS = "GeoJSON, TopoJSON, ArcGIS JSON, KML, a shapefile or a GeoPackage"
 NO_POLYGONS = "holds no polygons: wards and districts must be areas, not lines or points"
 MOST_SHAPES = 50_000
-_KML, _TOPOJSON, _ARCGIS = ".kml", ".topojson", ".json"
+KML, _TOPOJSON, _ARCGIS = ".kml", ".topojson", ".json"
 _MARKS = {
-    _KML: r"<(.*<)?(kml:)?kml[\s>]",
+    KML: r"<(.*<)?(kml:)?kml[\s>]",
     _TOPOJSON: r'\{.*"(Topology"|arcs"\s*:)',
     _ARCGIS: r'\{.*"(esriGeometry|rings"\s*:\s*\[)',
     layers.GEOJSON: r'\{.*"(Feature(Collection)?"|(features|coordinates)"\s*:)',
@@ -28,6 +28,20 @@ _SUFFIXES = [
     re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
     for suffixes in ("geojson|shp|gpkg|zip", "kml|kmz|topojson|json")
 ]
+
+
+class Wanted(NamedTuple):
+    """The shapes that a caller wants."""
+
+    types: tuple[str, ...]
+    """A part of their type's name, by which a file's layer is chosen. The first is preferred."""
+    most: int
+    plural: str
+    if_none: str
+    """The error for a file without them."""
+
+
+_POLYGONS = Wanted(("Polygon", "GeometryCollection"), MOST_SHAPES, "polygons", NO_POLYGONS)
 
 
 @dataclass
@@ -46,7 +60,12 @@ def find(path: Path, layer: str | None) -> layers.Source:
     except FileError as error:
         raise FileError(str(error).replace("no crime file", "no map of areas")) from None
     if len(found) > 1:
-        found = [each for each in found if _kind(each)] or found[:1]
+        found = [each for each in found if kind_of(each)] or found[:1]
+    return choose(path, found, layer)
+
+
+def choose(path: Path, found: list[layers.Source], layer: str | None) -> layers.Source:
+    """Return the only file that was found at `path`, or the one that is named like the layer."""
     named = [each for each in found if layer and plain(stem(each)) == plain(layer)]
     if len(named) > 1:
         raise FileError(f"{path.name} holds several maps called {layer}: import one of the files")
@@ -63,29 +82,32 @@ def stem(source: layers.Source) -> str:
     return re.sub(r"(?<=.)(\.[a-z]\w{1,7}){1,2}$", "", source.name, flags=re.IGNORECASE).strip()
 
 
-def read(source: layers.Source, layer: str | None, encoding: str | None) -> Layer:
+def read(
+    source: layers.Source, layer: str | None, encoding: str | None, wanted: Wanted = _POLYGONS
+) -> Layer:
     """Read a file, or the `layer` of one that has several. Raises FileError if it is unreadable."""
     most = files.most_unpacked(files.size(source))
     try:
-        if (kind := _kind(source)) is None:
+        if (kind := kind_of(source)) is None:
             raise FileError(f"is not {KINDS}: save it as one of these")
         with source.open("rb") as packed:
             stream = files.unpacked(packed)
-            if kind == _KML:
+            if kind == KML:
                 found = _read_kml(_xml(stream, most, encoding), layer)
             else:
                 if kind in _MARKS:
                     stream = io.BytesIO(_checked_json(_text(stream, most, encoding), kind).encode())
                 with layers.opened(source, stream, kind, most, None, needs=(".dbf",)) as copy:
-                    found = _read_with_gdal(copy, kind, layer, encoding)
+                    found = _read_with_gdal(copy, kind, layer, encoding, wanted)
     except files.BROKEN as error:
         raise FileError(f"is cut off or damaged: {error}. Download it again") from error
-    if len(found.shapes) > MOST_SHAPES:
-        raise FileError(f"has more than {MOST_SHAPES:,} shapes: import a part of them")
+    if len(found.shapes) > wanted.most:
+        raise FileError(f"has more than {wanted.most:,} shapes: import a part of them")
     return found
 
 
-def _kind(source: layers.Source) -> str | None:
+def kind_of(source: layers.Source) -> str | None:
+    """Return the usual suffix of the file's format, or None if it is none of `KINDS`."""
     with source.open("rb") as stream:
         head = files.unpacked(stream).read(kinds.HEAD)
     text = decoding.letters(head).lstrip()
@@ -128,7 +150,9 @@ def _read_kml(xml: str | bytes, folder: str | None) -> Layer:
     return Layer(np.array([shape for shape, _ in marks], object), columns)
 
 
-def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | None) -> Layer:
+def _read_with_gdal(
+    path: Path, kind: str, layer: str | None, encoding: str | None, wanted: Wanted
+) -> Layer:
     import pyogrio.raw
     import shapely
 
@@ -137,19 +161,19 @@ def _read_with_gdal(path: Path, kind: str, wanted: str | None, encoding: str | N
     with warnings.catch_warnings(action="ignore"):
         if kind == layers.SHAPEFILE and not path.with_suffix(".shx").exists():
             _rebuild_index(path)
-        name = _layer_of(dataset, wanted) if kind in (layers.GEOPACKAGE, _TOPOJSON) else None
+        name = _layer_of(dataset, layer, wanted) if kind in (layers.GEOPACKAGE, _TOPOJSON) else None
         # Unlike the Arrow reader, this one turns arcs into lines, which Shapely needs.
         about, _, drawn, values = pyogrio.raw.read(
             dataset,
             layer=name,
             encoding=layers.BYTES if is_undecoded else None,
             force_2d=True,
-            max_features=MOST_SHAPES + 1,
+            max_features=wanted.most + 1,
             datetime_as_string=True,
             DATE_AS_STRING="YES",
         )
         if drawn is None:
-            raise FileError(NO_POLYGONS)
+            raise FileError(wanted.if_none)
         shapes = shapely.from_wkb(drawn, on_invalid="fix")
     if len(values) > tables.MOST_COLUMNS:
         raise FileError(tables.TOO_WIDE)
@@ -190,12 +214,14 @@ def in_degrees(shapes: Any, system: str | None) -> Any:
     return shapely.transform(shapes, convert)
 
 
-def _layer_of(dataset: str, wanted: str | None) -> str:
-    found = layers.layers_of(dataset, "Polygon") or layers.layers_of(dataset, "GeometryCollection")
-    named = [each for each in found if wanted and plain(each) == plain(wanted)]
+def _layer_of(dataset: str, layer: str | None, wanted: Wanted) -> str:
+    found = (
+        next(filter(None, (layers.layers_of(dataset, each) for each in wanted.types)), None) or []
+    )
+    named = [each for each in found if layer and plain(each) == plain(layer)]
     if not found:
-        raise FileError(NO_POLYGONS)
+        raise FileError(wanted.if_none)
     if len(named or found) > 1:
         choices = " or ".join(f"--layer {each}" for each in found)
-        raise FileError(f"has several layers of polygons: choose one with {choices}")
+        raise FileError(f"has several layers of {wanted.plural}: choose one with {choices}")
     return (named or found)[0]

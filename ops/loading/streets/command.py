@@ -24,6 +24,7 @@ from ops.database.partitions.regions import fill_after_import, remove_regions_of
 from ops.loading import needs
 from ops.loading.city_names import stored_name
 from ops.loading.importing import importing
+from ops.loading.layers import summary as layers
 from ops.loading.osm_files import MOST_DEGREES, map_size, too_wide
 from ops.loading.places import loading as places
 from ops.loading.schedule import Clock
@@ -92,7 +93,7 @@ def import_osm(
         bool,
         Option(
             "--replace",
-            help="Accept a map of another place. The old city is removed, with its crimes.",
+            help="Accept a map of another place. The old city goes, with its crimes and layers.",
         ),
     ] = False,
 ) -> None:
@@ -259,7 +260,7 @@ def load(
         lamps.store(connection, city_id, rules, clock)
         places.replace(connection, city_id, None if streets_only else path, rules, clock, bars)
         connection.execute("select core.apply_layers(%s)", [city_id])
-        stored = places.summary(connection, city_id)
+        stored = places.summary(connection, city_id) | layers.after_import(connection, name)
         # The risk comes last, because the session keeps its memory, which would add to that of
         # reading the places.
         working = bars.add_task("Computing risk", total=None)

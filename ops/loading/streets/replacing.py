@@ -37,6 +37,7 @@ def check(
         raise OperatorError(
             f"this map is of another place, {old['km']:,.0f} km from {old['name']}, and nothing "
             f"was changed. Give it another name with --city, or add --replace to remove "
-            f"{old['name']} with its {old['edges']:,} edges and {old['crimes']:,} crimes"
+            f"{old['name']} with its {old['edges']:,} edges and {old['crimes']:,} crimes, "
+            "and any layers"
         )
     return {"old edges": old["edges"], "old crimes": old["crimes"]}, True

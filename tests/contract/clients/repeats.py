@@ -14,9 +14,9 @@ CASES: dict[str, Callable[[Cast], Steps]] = {}
 BY_CONTACT = ("acknowledge_alert", "connect_contact", "leave_walker")
 WITHOUT_CASE = {
     "It adds something, and changes nothing that exists.": (
-        "add_tracker add_webhook resend_contact_invitation share_journey"
+        "add_tracker add_webhook close_way resend_contact_invitation share_journey"
     ),
-    "Nothing can bring back what it ends.": "revoke_share verify_contact",
+    "Nothing can bring back what it ends.": "reopen_way revoke_share verify_contact",
     "It writes nothing.": "operator_concerns",
     "Every check-in is the same call, and it ends no alert and no watch.": "check_in",
 }

@@ -270,7 +270,7 @@ def test_bad_features_are_refused_and_the_old_layer_stays(dba, kind, feature, er
 def test_a_layer_comes_from_a_table_in_any_coordinate_system(dba):
     dba.execute(
         "create temporary table council as"
-        " select st_transform(st_geomfromtext(unnest(%s::text[]), 4326), 27700) as geom, 7 as watts",
+        " select st_transform(st_geomfromtext(unnest(%s::text[]), 4326), 27700) as geom, 7 as kw",
         [[lamp["geom"] for lamp in LAMPS]],
     )
     dba.execute(

@@ -23,6 +23,7 @@ IN_THE_DATABASE = {
     "cities remove-areas": ["Town", "wards"],
     "crime-precision unset": ["--category", "kidnapping"],
     "feeds remove": ["Town", FEED],
+    "layers remove": ["works"],
     "quarantine discard": ["--reason", "position", "--crimes"],
     "cities remove-source": ["Town", "police"],
     "cities remove": ["Town"],
@@ -46,7 +47,8 @@ select (select count(*) from core.cities), (select count(*) from core.areas),
     (select count(*) from core.feeds), (select count(*) from core.crime_data),
     (select count(*) from core.crime_rejects where settled_at is null),
     (select count(*) from core.journey_points), (select count(*) from core.journeys),
-    (select archive_days from core.retention_choice), (select count(*) from core.crime_precision)
+    (select archive_days from core.retention_choice), (select count(*) from core.crime_precision),
+    (select count(*) from core.local_layers)
 """
 
 
@@ -71,6 +73,7 @@ def fill_database(town: Town, folder: Path) -> None:
     for words in (
         ("osm", write_map(folder / "town.osm.pbf", GRID), "--city", "Town"),
         ("areas", folder / "wards.geojson"),
+        ("layer", folder / "wards.geojson", "--kind", "closures", "--layer", "works"),
         ("crime", folder / "crimes.csv", "--city", "Town", *columns),
     ):
         done = saferoute_here("import", *words)

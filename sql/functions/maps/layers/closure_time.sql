@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_date constant text := '^\d{4}[-/]\d\d?[-/]\d\d?';
-    v_clock constant text := '[T ]\d\d?:\d\d(:\d\d(\.\d+)?)?';
+    v_clock constant text := '[T ]\d\d?:\d\d(:\d\d(\.\d+)?)?( ?[AP]M)?';
     v_text constant text := trim(p_text);
     v_time timestamptz;
 begin

@@ -9,7 +9,8 @@ declare
 begin
     with given as materialized (
         select
-            f.ordinality as number, nullif(trim(f.name), '') as name, sign(f.level) as level,
+            coalesce(f.number_in_file, f.ordinality) as number,
+            nullif(trim(f.name), '') as name, sign(f.level) as level,
             st_force2d(case
                 when st_srid(f.geom) in (0, 4326) then st_setsrid(f.geom, 4326) else st_transform(f.geom, 4326)
             end) as geom,
@@ -19,7 +20,8 @@ begin
             f.open_minutes, f.unknown_minutes, f.first_week, f.week_schedules
         from rows from (jsonb_to_recordset(p_features) as (
             geom geometry, name text, level numeric, starts_at text, ends_at text, opening_hours text,
-            open_minutes int4multirange[], unknown_minutes int4multirange[], first_week date, week_schedules smallint[]
+            open_minutes int4multirange[], unknown_minutes int4multirange[], first_week date, week_schedules smallint[],
+            number_in_file integer
         )) with ordinality as f
     ),
 
@@ -30,7 +32,7 @@ begin
                 then 'has coordinates that are not degrees, and does not state their system'
             when p_layer.kind = 'lamps' and st_dimension(g.geom) > 0 then 'is not a point, as a lamp must be'
             when g.starts_at >= g.ends_at then 'ends before it starts'
-            when greatest(length(g.name), length(g.opening_hours)) > 255 then 'has a text of over 255 characters'
+            when greatest(length(g.name), length(g.opening_hours)) > 2000 then 'has a text of over 2,000 characters'
         end as fault
         from given as g
     ),

@@ -55,3 +55,9 @@ create table if not exists core.lamp_lit_edges (
 comment on table core.lamp_lit_edges is 'The edges that are lit only by a layer of lamps. Each row keeps the map''s '
 'own values of core.road_edges, which return when the lamps are removed. A trigger deletes the rows of deleted edges.';
 create index if not exists lamp_lit_edges_city on core.lamp_lit_edges (city_id);
+
+insert into core.error_codes (code, http_status, message, hint) values
+('SR165', 422, 'There is no way to close within 20 m of the position.', 'Move it onto the way, and check `level`.'),
+('SR166', 404, 'There is no such closure.', 'It may have been removed, or its layer may have been replaced.')
+on conflict (code) do update set
+    http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

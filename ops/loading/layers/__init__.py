@@ -1,0 +1,1 @@
+"""Layers of closures, lamps and help points."""

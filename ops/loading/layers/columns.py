@@ -1,0 +1,101 @@
+"""Find the columns that hold the names, times, levels and hours of a layer's features."""
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from enum import StrEnum
+
+from ops.loading.crimes import headings
+from ops.loading.crimes.formats import FileError
+from ops.loading.layers.reading import named_column
+
+
+class Kind(StrEnum):
+    """The kinds of core.local_layers."""
+
+    CLOSURES = "closures"
+    LAMPS = "lamps"
+    HELP = "help"
+
+
+class DateOrder(StrEnum):
+    """How to read a date such as 03/04/2027."""
+
+    DAY_FIRST = "day-first"
+    MONTH_FIRST = "month-first"
+
+
+_KEYS = {
+    Kind.CLOSURES: ("name", "starts_at", "ends_at", "level"),
+    Kind.LAMPS: ("name", "level"),
+    Kind.HELP: ("name", "opening_hours"),
+}
+_TIME = "(at|on|date|time|datetime|dt)"
+# Each key's headings without spaces, the likeliest first. A shapefile cuts them to ten letters.
+_HEADINGS = {
+    "name": ("name", "title|label", "(site|place|facility)name", "descri(ption|ptio)?"),
+    "starts_at": (f"(starts?|begins?){_TIME}?|(date|valid)from|fromdate|datestart",),
+    "ends_at": (f"ends?{_TIME}?|until|(date|valid)to|todate|dateend",),
+    "level": ("level",),
+    "opening_hours": ("openingho(urs)?", "(open)?hours"),
+}
+_YEAR_LAST = re.compile(r"\s*(\d\d?)[-./](\d\d?)[-./](\d{4})\b(.*)")
+_MILLISECONDS = re.compile(r"\d{12,13}")
+_LEVEL = re.compile(r"\s*([-+]?\d)?\s*")
+
+
+def choose(
+    columns: dict[str, list[str]], kind: Kind, given: Mapping[str, str | None]
+) -> dict[str, str]:
+    """Return the heading for each key of ops.replace_layer that the file has.
+
+    `given` has the headings that the operator has named. An empty one means "none".
+    """
+    joined = {name: headings.words(name).replace(" ", "") for name in columns}
+    chosen = {}
+    for key in _KEYS[kind]:
+        if heading := given[key]:
+            chosen[key] = named_column(columns, heading)
+        elif heading is None:
+            fitting = (n for p in _HEADINGS[key] for n in columns if re.fullmatch(p, joined[n]))
+            if (first := next(fitting, None)) is not None:
+                chosen[key] = first
+    return chosen
+
+
+def values(
+    columns: dict[str, list[str]], chosen: Mapping[str, str], order: DateOrder | None
+) -> dict[str, list[str]]:
+    """Return the texts of each key, in the forms that ops.replace_layer reads."""
+    found = {key: columns[heading] for key, heading in chosen.items()}
+    for level in found.get("level", ()):
+        if not _LEVEL.fullmatch(level):
+            raise FileError(
+                f"has the level {level[:40]} in {chosen['level']}, which is not -1, 0 or 1: name "
+                "another column with --level, or none with --level ''"
+            )
+    times = [key for key in ("starts_at", "ends_at") if key in found]
+    order = order or _date_order([time for key in times for time in found[key]])
+    return found | {key: [_year_first(time, order) for time in found[key]] for key in times}
+
+
+def _date_order(times: Sequence[str]) -> DateOrder | None:
+    """Return the order that a day after the 12th proves, or None if no date ends in its year."""
+    dates = [date for time in times if (date := _YEAR_LAST.match(time))]
+    if not dates:
+        return None
+    is_day_first = any(int(date[1]) > 12 for date in dates)
+    if is_day_first == any(int(date[2]) > 12 for date in dates):
+        raise FileError(
+            f"has dates such as {dates[0][0][:40]}, whose order is not clear: add "
+            "--dates day-first or --dates month-first"
+        )
+    return DateOrder.DAY_FIRST if is_day_first else DateOrder.MONTH_FIRST
+
+
+def _year_first(time: str, order: DateOrder | None) -> str:
+    if _MILLISECONDS.fullmatch(time):  # ArcGIS counts them since 1970.
+        return datetime.fromtimestamp(int(time) / 1000, UTC).isoformat()
+    if date := _YEAR_LAST.match(time):
+        return date.expand(r"\3-\2-\1\4" if order is DateOrder.DAY_FIRST else r"\3-\1-\2\4")
+    return time

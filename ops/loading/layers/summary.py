@@ -1,0 +1,51 @@
+"""Describe the features of layers that do not have the effect that their author may expect."""
+
+import psycopg
+
+_LISTED = 10
+_DOUBTS = {
+    "Matched nothing": "not f.is_matched",
+    "Closed on several levels, as they have no level": """
+        l.kind = 'closures' and f.level is null and 1 < (
+            select count(distinct e.level) from core.road_closures as r
+            inner join core.road_edges as e using (edge_id) where r.feature_id = f.feature_id)
+        """,
+    "Already over": "f.ends_at < now()",
+    "Shown with unknown hours, as theirs cannot be read": """
+        f.opening_hours is not null and f.open_minutes is null
+        """,
+}
+_FEATURES = """
+select f.name, st_x(st_pointonsurface(f.geom)), st_y(st_pointonsurface(f.geom)), f.total
+from (
+    select f.name, f.geom, count(*) over () as total
+    from core.local_features as f
+    inner join core.local_layers as l using (layer_id)
+    inner join core.cities as c using (city_id)
+    where c.name = %s and l.name = %s and {condition}
+    order by f.feature_id limit %s
+) as f
+"""
+
+
+def notes(connection: psycopg.Connection, city: str, layer: str) -> list[str]:
+    """Return a sentence for each kind of doubt about a layer, with the first features concerned."""
+    found = []
+    for doubt, condition in _DOUBTS.items():
+        query = _FEATURES.format(condition=condition)
+        if rows := connection.execute(query, [city, layer, _LISTED]).fetchall():
+            listed = "; ".join(
+                f"{name or 'a feature'} at {lon:.5f}, {lat:.5f}" for name, lon, lat, _ in rows
+            )
+            more = rows[0][3] - len(rows)
+            found.append(f"{doubt}: {listed}" + (f"; and {more:,} more." if more else "."))
+    return found
+
+
+def after_import(connection: psycopg.Connection, city: str) -> dict[str, int | str]:
+    """Return the lines about a city's layers for the summary of its map's import."""
+    query = "select layer, features, unmatched from ops.layers where city = %s order by layer"
+    return {
+        f"layer {layer}": f"{features:,} features kept, of which {unmatched:,} match nothing"
+        for layer, features, unmatched in connection.execute(query, [city])
+    }
