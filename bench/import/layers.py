@@ -24,6 +24,7 @@ from bench.routing.trips import GOAL_DISTANCE_M, choose_trips, porto
 ROUNDS = 3
 SOS_PAUSE_S = 0.2
 QUIET_S = 10
+SOS = "select api.raise_sos(alert_id => %s, lon => -8.61, lat => 41.15)"
 # The lamps stand 30 m apart, about 4 m beside the streets.
 LAMPS = """
 select st_x(p) + 0.00004 as lon, st_y(p) + 0.00002 as lat
@@ -66,7 +67,7 @@ def write_csv(server: BenchServer, query: str, path: Path) -> Path:
 
 
 def loading(server: BenchServer, folder: Path) -> Iterator[Result]:
-    """Import the map and load the lamps in turns, while somebody raises an SOS five times a second."""
+    """Import the map and load the lamps in turns, while people raise SOS calls."""
     rounds: dict[str, list[Work]] = {"quiet": [], "map": [], "lamps": []}
     # This session outlasts the rounds, so that its CPU time is not counted.
     with server.connect() as walker:
@@ -110,9 +111,7 @@ def run(server: BenchServer, walker: psycopg.Connection, *words: str | Path) -> 
             sign_in(walker, uuid4())
             began = time.perf_counter()
             try:
-                walker.execute(
-                    "select api.raise_sos(alert_id => %s, lon => -8.61, lat => 41.15)", [uuid4()]
-                )
+                walker.execute(SOS, [uuid4()])
             except psycopg.errors.LockNotAvailable:
                 work.lock_waits += 1
             work.sos_ms.append(1000 * (time.perf_counter() - began))

@@ -31,7 +31,7 @@ WRITES = {
 WALKER = UUID("0192f0c1-0000-4000-8000-00000000000a")
 
 
-def call(client: httpx.Client, name: str, **arguments: Any) -> Any:
+def call(client: httpx.Client, name: str, /, **arguments: Any) -> Any:
     headers = bearer("web_operator", name="Kim")
     answer = client.post(f"/rpc/{name}", json=arguments, headers=headers)
     assert answer.status_code == 200, answer.text
@@ -119,7 +119,7 @@ def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Clien
 def test_a_way_is_closed_and_reopened(
     app: httpx.Client, database: psycopg.Connection, tmp_path: Path
 ) -> None:
-    def refusal(name: str, **arguments: Any) -> httpx.Response:
+    def refusal(name: str, /, **arguments: Any) -> httpx.Response:
         return app.post(f"/rpc/{name}", json=arguments, headers=bearer("web_operator"))
 
     load_town(conninfo(database), tmp_path)

@@ -115,6 +115,12 @@ def test_the_engine_never_offers_a_walk_from_before_a_closure(db, tmp_path):
     assert by_engine(db, known(db), trip(WEST, EAST)) == by_postgresql(db, trip(WEST, EAST))
 
 
+def test_a_walk_may_leave_a_closed_way_but_does_not_end_on_it(dba):
+    replace(dba, "works", "closures", {"geom": shape((50, 100))})
+    assert length(dba, (60, 100), WEST) == 160
+    assert by_postgresql(dba, trip(WEST, (30, 100)))["end_distance_m"] == pytest.approx(30, abs=1)
+
+
 def test_layers_that_close_the_same_way_are_independent(dba):
     replace(dba, "works", "closures", UNDERPASS)
     replace(dba, "floods", "closures", UNDERPASS)
