@@ -23,7 +23,7 @@ from common.settings import faults, settings
 from common.system import logs
 from worker.app import QUEUES, app, transport_options
 from worker.channels import telemetry
-from worker.monitoring import health, metrics
+from worker.monitoring import health, metrics, readings
 from worker.runtime import database, heartbeat, warming
 
 
@@ -54,6 +54,7 @@ def main(words: list[str]) -> int | None:
 def _schedule() -> None:
     """Run the scheduler. Celery returns after SIGTERM, and raises an error after a failure."""
     metrics.serve(settings())
+    readings.start(settings())
     app.conf.include = []  # Beat queues tasks by name, so it needs none of their code.
     program = this_program(settings(), "worker-beat", settings().worker_metrics_port)
     with heartbeat.beating(program):

@@ -24,6 +24,7 @@ from api.schemas.types import Schema, nullable, schema_of
 _DAY = schema_of("date")
 _PAGE = {"type": "string", "description": "The page of the manual, at /manual/."}
 _LIGHT = one_of("green", "yellow", "red")
+_STATE = one_of("green", "yellow", "red", "unknown")
 _INCIDENT_STATE = one_of("waiting", "accepted", "refused")
 _BUDGET = {"period": TEXT, "amount": NUMBER, "spent": NUMBER, "left": NUMBER}
 
@@ -60,7 +61,7 @@ COMPONENTS: dict[str, Schema] = {
         ),
         backups=record(state=TEXT, says=TEXT),
         concerns=list_of(
-            record(concern=TEXT, title=TEXT, state=_LIGHT, says=list_of(TEXT), manual=_PAGE)
+            record(concern=TEXT, title=TEXT, state=_STATE, says=list_of(TEXT), manual=_PAGE)
         ),
     ),
     "Partitions": record(

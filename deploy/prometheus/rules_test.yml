@@ -6,14 +6,12 @@ tests:
   - name: a healthy platform fires nothing, whatever failed long ago
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
+      - series: 'saferoute_concern{state="green"}'
         values: 1x80
       - series: 'saferoute_sign_in_possible'
         values: 1x80
       - series: 'saferoute_request_duration_seconds_count{function="raise_sos", status="5xx", instance="a"}'
         values: 0 3x80
-      - series: 'saferoute_alerts_unreached'
-        values: 0x80
       - series: 'saferoute_server_state{state="primary", instance="a"}'
         values: 1x80
       - series: 'up{job="saferoute-live"}'
@@ -26,7 +24,7 @@ tests:
   - name: one failed call for help pages within two minutes
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
+      - series: 'saferoute_concern{state="green"}'
         values: 1x80
       - series: 'saferoute_sign_in_possible'
         values: 1x80
@@ -51,7 +49,7 @@ tests:
   - name: so does the first one of a series that did not exist
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
+      - series: 'saferoute_concern{state="green"}'
         values: 1x80
       - series: 'saferoute_sign_in_possible'
         values: 1x80
@@ -76,7 +74,7 @@ tests:
   - name: so does one after a restart has reset the counter
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
+      - series: 'saferoute_concern{state="green"}'
         values: 1x80
       - series: 'saferoute_sign_in_possible'
         values: 1x80
@@ -105,7 +103,7 @@ tests:
   - name: five failures a minute at each of three processes page
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
+      - series: 'saferoute_concern{state="green"}'
         values: 1x80
       - series: 'saferoute_sign_in_possible'
         values: 1x80
@@ -122,44 +120,6 @@ tests:
           - {labels: '{alertname="SafeRouteCallForHelpFailed"}', value: 1}
           - {labels: '{alertname="SafeRouteCallsFailing"}', value: 1}
 
-  - name: an alert that reached nobody pages at once
-    interval: 15s
-    input_series:
-      - series: 'saferoute_worker_database_up'
-        values: 1x80
-      - series: 'saferoute_sign_in_possible'
-        values: 1x80
-      - series: 'saferoute_alerts_unreached'
-        values: 0x39 1x40
-      - series: 'saferoute_alerts_unconfirmed'
-        values: 2x39 3x40
-      - series: 'saferoute_dead_letters'
-        values: 0x39 3x40
-    promql_expr_test:
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing", severity="page"})'
-        eval_time: 9m45s
-        exp_samples: []
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing", severity="page"})'
-        eval_time: 10m15s
-        exp_samples:
-          - {labels: '{alertname="SafeRouteAlertReachedNobody"}', value: 1}
-          - {labels: '{alertname="SafeRouteReceiptsOverdue"}', value: 1}
-
-  - name: walks that are not checked page although the workers run
-    interval: 15s
-    input_series:
-      - series: 'saferoute_worker_database_up'
-        values: 1x8
-      - series: 'saferoute_sign_in_possible'
-        values: 1x8
-      - series: 'saferoute_overdue_seconds{work="watches"}'
-        values: 0+15x8
-    promql_expr_test:
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing", severity="page"})'
-        eval_time: 1m
-        exp_samples:
-          - {labels: '{alertname="SafeRouteWorkOverdue"}', value: 1}
-
   - name: silence pages
     interval: 15s
     input_series:
@@ -172,29 +132,13 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="SafeRouteApiDown"}', value: 1}
-          - {labels: '{alertname="SafeRouteLiveDown"}', value: 1}
-          - {labels: '{alertname="SafeRouteWorkersDown"}', value: 1}
-
-  - name: a dead alarm worker pages even while no alert is open
-    interval: 15s
-    input_series:
-      - series: 'saferoute_worker_database_up'
-        values: 1x80
-      - series: 'saferoute_sign_in_possible'
-        values: 1x80
-      - series: 'saferoute_queue_oldest_seconds{queue="alarm"}'
-        values: 0+15x80
-    promql_expr_test:
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing", severity="page"})'
-        eval_time: 2m
-        exp_samples:
-          - {labels: '{alertname="SafeRouteAlarmQueueStuck"}', value: 1}
+          - {labels: '{alertname="SafeRouteNoVerdict"}', value: 1}
 
   - name: a failover does not page, but a lost primary does
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
-        values: 1x3 0x1 1x33 0x40
+      - series: 'saferoute_concern{state="green"}'
+        values: 1x3 stale 1x33 stale
       - series: 'saferoute_sign_in_possible'
         values: 1x3 0x1 1x33 0x40
       - series: 'saferoute_server_state{state="primary", instance="a"}'
@@ -208,12 +152,12 @@ tests:
         exp_samples:
           - {labels: '{alertname="SafeRouteNoPrimary"}', value: 1}
           - {labels: '{alertname="SafeRouteSignInImpossible"}', value: 1}
-          - {labels: '{alertname="SafeRouteWorkersDown"}', value: 1}
+          - {labels: '{alertname="SafeRouteNoVerdict"}', value: 1}
 
   - name: a cluster in which no Patroni and no etcd answers pages
     interval: 15s
     input_series:
-      - series: 'saferoute_worker_database_up'
+      - series: 'saferoute_concern{state="green"}'
         values: 1x80
       - series: 'saferoute_sign_in_possible'
         values: 1x80

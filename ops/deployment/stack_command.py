@@ -16,7 +16,7 @@ from common.settings import environment_file, settings
 from common.system.paths import FILES, IS_CLONE
 from ops.database.backups import archiving, beside, pgbackrest
 from ops.database.backups.recovery import find_way
-from ops.deployment import stack_summary, stalls
+from ops.deployment import concerns, stack_summary
 from ops.deployment.checklist import capacity
 from ops.deployment.local import (
     backups,
@@ -237,11 +237,11 @@ def status() -> None:
         if unfinished.note(find_profile()).exists():
             advice = "A restore is unfinished. If it was interrupted, run it again."
         typer.echo(f"Down: {', '.join(down)}. {advice}")
-        for level, text, *_ in capacity.disks(settings()):
-            if level == "problem":
-                typer.echo(f"This may be why: {text}.")
+        for disk in capacity.disks(settings()):
+            if disk.is_exhausted:
+                typer.echo(f"This may be why: {disk.text}. {disk.remedy}")
     has_faults = settings_file.show_faults()
-    if down or stalls.show() or has_faults:
+    if down or concerns.show() or has_faults:
         raise typer.Exit(1)
 
 

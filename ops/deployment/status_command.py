@@ -3,7 +3,7 @@
 import typer
 
 from common.settings import environment_file, settings
-from ops.deployment import cluster_state, stalls, target
+from ops.deployment import cluster_state, concerns, target
 from ops.deployment import stack_command as stack
 from ops.servers.supervision import Supervisor
 from ops.servers.systemd import Systemd
@@ -31,7 +31,7 @@ def status() -> None:
     if len(states) == 1:
         typer.echo("No program of this platform is installed here: run this command on its hosts.")
     has_faults = settings_file.show_faults()
-    if (has_primary and stalls.show()) or not all(states.values()) or has_faults:
+    if (has_primary and concerns.show()) or not all(states.values()) or has_faults:
         raise typer.Exit(1)
 
 

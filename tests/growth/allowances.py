@@ -41,7 +41,7 @@ LOCKS_MORE = {
         "It visits every table of personal data, and her leaf of each day on which she walked.",
     ),
     **dict.fromkeys(
-        ("api.operator_concerns", "api.operator_partitions", "tasks.note_concerns"),
+        ("api.operator_concerns", "api.operator_partitions", "tasks.find_concern_news"),
         "It counts the rows in the default leaf of each period.",
     ),
     "core.rebuild_city_risk": "It reads the city's leaf of every month.",
@@ -79,7 +79,7 @@ SCHEDULED = {
     "prepare_texts": ["tasks.prepare_segment_texts", "tasks.note_text_batch"],
     "fetch_texts": ["tasks.text_batches", "tasks.note_segment_texts"],
     "self_test": ["tasks.begin_self_test", "tasks.finish_self_test"],
-    "mail_concerns": ["tasks.note_concerns", "saferoute check"],
+    "mail_concerns": ["tasks.find_concern_news", "saferoute check"],
     "refresh_risk": ["saferoute refresh-risk"],
     "show_new_crimes": ["tasks.has_new_crimes", "saferoute refresh-risk"],
     "refresh_feeds": ["saferoute feeds refresh"],

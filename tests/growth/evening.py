@@ -176,6 +176,9 @@ def _monitor(town: MeteredTown, zoe: Walker) -> None:
         town.run(f"tasks.{name}")
     town.run("tasks.vacuum_holders")
     town.run("tasks.note_counters")
-    town.run("tasks.begin_concern_look")
-    town.run("tasks.note_concerns", "host", [{"subject": "disks", "level": "problem", "text": "x"}])
+    town.run("tasks.claim_concern_look")
+    disk = {"subject": "disks", "level": "problem", "text": "x"}
+    town.run("tasks.note_readings", "host", [{"probe": "disks", "findings": [disk]}])
+    town.run("tasks.verdict", False)
+    town.run("tasks.find_concern_news")
     town.run("tasks.finish_concern_look")

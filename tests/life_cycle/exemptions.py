@@ -37,7 +37,7 @@ _REASONS = {
     "It only waits.": "tasks.wait_for_task",
     "It rolls back all that it writes, for a made-up walker.": "tasks.rehearse_alarm",
     "It writes only what the operator has been e-mailed.": """
-        tasks.begin_concern_look, tasks.note_concerns, tasks.finish_concern_look
+        tasks.claim_concern_look, tasks.find_concern_news, tasks.finish_concern_look
     """,
     "It writes only readings of transaction ids and sequences.": "tasks.note_counters",
     "Only the provider can call it. The function in schema tasks that it runs is called.": """

@@ -49,16 +49,6 @@ function crimeTile(allCities, concerns) {
   );
 }
 
-/** Return the alerts that no contact has answered as a list of at most one concern, in the form of `operator_concerns`. */
-export function unansweredAlerts({ alerts }) {
-  const says = [
-    `Open alerts that no contact has answered: ${number(alerts.unanswered)}. Run saferoute alerts list, and check that their messages were delivered.`,
-  ];
-  return alerts.unanswered
-    ? [{ concern: "unanswered", title: "Unanswered alerts", state: "red", says, manual: "how-to/look-after-alerts" }]
-    : [];
-}
-
 /**
  * Return the three summary tiles: walks, alerts and crime data. The arguments are the responses of the API functions
  * `operator_concerns` and `cities`.

@@ -1,17 +1,18 @@
 // The platform at 3 a.m.: what wakes people first, each with the page that says what to do.
 
-import { activityTiles, unansweredAlerts } from "./activity.js";
+import { activityTiles } from "./activity.js";
 import { SafeRouteError } from "./client.js";
 import { byId, make, say } from "./dom.js";
-import { asOperator, enter, isOperator, leave, manual, redisNodes } from "./operator.js";
+import { asOperator, enter, isOperator, isRefusal, leave, manual, redisNodes } from "./operator.js";
 import { partitionMap } from "./partitions.js";
-import { postgresPicture, redisConcern, redisPicture } from "./servers.js";
+import { postgresPicture, redisPicture, silentPrimaryPicture } from "./servers.js";
 import { ago, clock, number } from "./words.js";
 
 const LOOK_MS = 5000;
 const STATES = { red: "Act now", yellow: "Look at it", green: "Fine", unknown: "Unknown" };
 const ALERT_STATES = { countdown: "Counting down", active: "Unanswered", acknowledged: "A contact is helping" };
 const shown = new Map();
+let lastChecks = [];
 
 // What has not changed stays, and with it the focus and the place somebody reads at.
 function draw(id, data, ...children) {
@@ -40,7 +41,7 @@ function table(head, rows, caption) {
 function meter(name, spent, amount, text) {
   const share = amount ? Math.min(1, spent / amount) : 0;
   return make("li", { class: "budget" }, make("span", {}, name), make("span", { class: "soft" }, text),
-    make("span", { class: `bar ${share > 0.8 ? "high" : ""}`, "aria-hidden": "true" }, make("i", { style: { width: `${100 * share}%` } })));
+    make("span", { class: `bar ${share === 1 ? "high" : ""}`, "aria-hidden": "true" }, make("i", { style: { width: `${100 * share}%` } })));
 }
 
 // The age changes at every look, so it is written apart from the list, whose links keep the focus.
@@ -62,7 +63,33 @@ const healthyLine = ({ concern, title, state, says, manual: page }) =>
   make("li", { id: `concern-${concern}` }, toManual(page, title), selfTestLine(concern),
     says.map((text) => make("p", { class: "soft small" }, text)), make("strong", { class: state }, STATES[state]));
 
-const backupConcern = ({ state, says }) => ({ concern: "backups", title: "Backups", state, says: [says], manual: "how-to/back-up-and-restore" });
+// The page judges only that there is no verdict. The gateway and the API answer 502 to 504 while they reach no primary.
+const noVerdict = ({ status, message }) => ({
+  concern: "primary",
+  title: status ? "The primary database" : "No connection",
+  state: "red",
+  says: [
+    status ? `It gives no verdict: ${message}` : "The platform or your own network does not answer.",
+    "While it is down, no alarm can be raised and no walk is watched. Run `saferoute status`, which says what to start.",
+  ],
+  manual: "how-to/look-after-replicas",
+});
+
+function showChecks(checks) {
+  const inState = (...wanted) => checks.filter(({ state }) => wanted.includes(state));
+  const counted = ({ length }, one, many) => (length ? `${length} ${length > 1 ? many : one}` : "");
+  const problems = inState("red", "yellow");
+  const others = inState("unknown", "green");
+  say(byId("verdict"), counted(problems, "check needs attention", "checks need attention")
+    || counted(inState("unknown"), "check is unknown, and the others pass", "checks are unknown, and the others pass") || "All checks pass");
+  draw("problems", problems, problems.map(problemCard));
+  draw("concerns", others, others.map(healthyLine));
+}
+
+function showNoVerdict(error) {
+  showChecks([noVerdict(error), ...lastChecks.map((check) => ({ ...check, state: "unknown", says: [] }))]);
+  draw("postgres", null, silentPrimaryPicture());
+}
 
 function showAlerts(alerts) {
   const rows = alerts.map((alert) => [ALERT_STATES[alert.state], alert.cause, ago(alert.raised_at), alert.alert_id]);
@@ -77,22 +104,27 @@ function showRiskTests(cities) {
 }
 
 async function concerns(askedCities) {
-  const [found, cities, redis] = await Promise.all([asOperator("operator_concerns"), askedCities, redisNodes()]);
+  const found = await asOperator("operator_concerns").catch((error) => {
+    if (!isRefusal(error)) {
+      showNoVerdict(error);
+    }
+    throw error;
+  });
+  lastChecks = found.concerns;
+  showChecks(found.concerns);
+  say(byId("checked"), `Checked at ${clock(found.checked_at)}`);
+  draw("postgres", found.primary, postgresPicture(found.primary));
+  showSelfTest(found.self_test);
+  showAlerts(found.open_alerts);
+  const cities = await askedCities;
   const tiles = activityTiles(found, cities);
   draw("activity", tiles.map((tile) => tile.textContent), tiles);
-  say(byId("checked"), `Checked at ${clock(found.checked_at)}`);
-  const checks = [...unansweredAlerts(found.activity), ...found.concerns, backupConcern(found.backups), ...(redis ? [redisConcern(redis)] : [])];
-  const inState = (wanted) => checks.filter(({ state }) => state === wanted);
-  const problems = [...inState("red"), ...inState("yellow")];
-  say(byId("verdict"), problems.length ? `${problems.length} ${problems.length > 1 ? "checks need" : "check needs"} attention` : "All checks pass");
-  draw("problems", problems, problems.map(problemCard));
-  const others = [...inState("green"), ...inState("unknown")];
-  draw("concerns", others, others.map(healthyLine));
-  draw("postgres", found.primary, postgresPicture(found.primary));
-  draw("redis", redis, redis ? redisPicture(redis) : make("h3", {}, "The state of Redis is unknown."));
-  showSelfTest(found.self_test);
   showRiskTests(cities);
-  showAlerts(found.open_alerts);
+}
+
+async function redis() {
+  const found = await redisNodes();
+  draw("redis", found, found ? redisPicture(found) : make("h3", {}, "The state of Redis is unknown."));
 }
 
 async function partitions(askedCities) {
@@ -105,7 +137,11 @@ async function partitions(askedCities) {
     partitionMap("Positions", positions, cities),
     partitionMap("Crimes", crimes, cities),
     make("p", { class: "soft small" }, "A stronger blue has more rows, by PostgreSQL’s last estimate. ✕ is missing, and ▤ archived."));
-  scrolled.forEach((left, i) => { strips()[i].scrollLeft = left; });
+  strips().forEach((strip, i) => {
+    // A strip opens with today at its right edge, before the empty days that are made in advance.
+    const today = strip.querySelector("[aria-current]");
+    strip.scrollLeft = scrolled[i] ?? (today ? today.getBoundingClientRect().right - strip.getBoundingClientRect().right : 0);
+  });
 }
 
 async function queues() {
@@ -151,25 +187,20 @@ function refused(error) {
   if (!(error instanceof SafeRouteError)) {
     throw error;
   }
-  if (error.status === 401 || error.status === 403) {
+  if (isRefusal(error)) {
     leave();
     return show(error.status === 403 ? "This token is not an operator's." : "This token is not valid, or too old.");
   }
-  const text = error.status ? `${error.message}. Is there a primary?` : "No connection.";
-  say(byId("trouble"), `${text} The figures below may be out of date.`);
-  if (!byId("trouble").querySelector("a")) {
-    byId("trouble").append(" ", toManual("how-to/look-after-replicas"));
-  }
+  say(byId("trouble"), `The figures below may be out of date. ${error.message}`);
   return null;
 }
 
 async function look() {
   if (isOperator()) {
     const cities = asOperator("cities");
-    const outcomes = await Promise.allSettled([concerns(cities), partitions(cities), queues(), spending(), limits()]);
+    const outcomes = await Promise.allSettled([concerns(cities), redis(), partitions(cities), queues(), spending(), limits()]);
     const failed = outcomes.find(({ status }) => status === "rejected");
     if (failed) {
-      say(byId("verdict"), "Operate");
       refused(failed.reason);
     } else {
       say(byId("trouble"), "");
@@ -196,7 +227,7 @@ async function open(token) {
 
 byId("enter").onsubmit = (event) => {
   event.preventDefault();
-  open(byId("token").value.trim());
+  open(byId("token").value.trim().replace(/^Bearer\s+/i, ""));
 };
 byId("forget").onclick = () => {
   leave();

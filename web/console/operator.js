@@ -8,9 +8,16 @@ const KEY = "operator";
 export const isOperator = () => sessionStorage.getItem(KEY) !== null;
 export const leave = () => sessionStorage.removeItem(KEY);
 
+export const isRefusal = ({ status }) => status === 401 || status === 403;
+
 // Sign in by storing the token. If the server does not accept it as an operator's token, throw a SafeRouteError and store nothing.
+// Other failures let the operator in, because the page must be able to show that the primary is down.
 export async function enter(token) {
-  await asOperator("operator_concerns", {}, token);
+  await asOperator("operator_concerns", {}, token).catch((error) => {
+    if (isRefusal(error)) {
+      throw error;
+    }
+  });
   sessionStorage.setItem(KEY, token);
 }
 

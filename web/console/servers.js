@@ -24,6 +24,9 @@ export function postgresPicture({ name, version, standbys }) {
   return [make("h3", {}, `PostgreSQL ${version}`), tree(server("leader", name || "primary", "Takes all writes"), standbys.map(standby))];
 }
 
+/** Draw a primary that gives no answer. Only it would know its standbys. */
+export const silentPrimaryPicture = () => [make("h3", {}, "PostgreSQL"), tree(server("leader red", "primary", "Does not answer"), [])];
+
 /** Draw the response of /operate/redis. */
 export function redisPicture({ nodes }) {
   const node = ({ address, follows, is_up: isUp }) =>
@@ -34,16 +37,4 @@ export function redisPicture({ nodes }) {
     make("h3", {}, nodes.length > 1 ? "Redis Cluster" : "Redis"),
     make("div", { class: "cards shards" }, shards.length ? shards : "No node answers."),
   ];
-}
-
-/** Return the health of Redis as a concern, in the form of `operator_concerns`. */
-export function redisConcern({ is_up: isUp, nodes }) {
-  const says = nodes.filter((node) => !node.is_up).map(({ address }) => `The node at ${address} does not answer.`);
-  return {
-    concern: "redis",
-    title: "Redis",
-    state: isUp ? (says.length ? "yellow" : "green") : "red",
-    says: isUp ? says : ["A master cannot be reached, so people may be unable to sign in.", ...says],
-    manual: "how-to/look-after-replicas#redis-cluster",
-  };
 }

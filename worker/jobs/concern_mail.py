@@ -1,13 +1,9 @@
-"""E-mails to the operator about concerns. `core.note_concerns` decides what is news."""
+"""E-mails to the operator about concerns. `core.find_concern_news` decides what is news."""
 
 import logging
-import socket
-import subprocess
 import uuid
 from datetime import UTC, datetime
 from typing import Any
-
-from psycopg.types.json import Jsonb
 
 from common.settings import settings
 from worker.app import app
@@ -15,11 +11,8 @@ from worker.channels import Message
 from worker.channels.clients import channels
 from worker.outside.errors import RefusedError, TryAgainError
 from worker.runtime import database
-from worker.runtime.check import Check
 
 _LOG = logging.getLogger("saferoute.worker")
-_CHECK = Check()
-_CHECK_S = 120
 _HEADINGS = {"began": "New", "continues": "Still open", "ended": "Ended"}
 
 
@@ -27,10 +20,9 @@ _HEADINGS = {"began": "New", "continues": "Still open", "ended": "Ended"}
 def mail_concerns() -> None:
     """Tell the operator, in one e-mail, of the concerns that have begun, go on or have ended."""
     address = settings().operator_email
-    if address is None or (look := database.call("begin_concern_look")) is None:
+    if address is None or not database.call("claim_concern_look"):
         return
-    findings = Jsonb(_check()) if look["is_check_due"] else None
-    if news := database.call("note_concerns", socket.gethostname(), findings):
+    if news := database.call("find_concern_news"):
         try:
             channels().send(_message(address, news))
         except (TryAgainError, RefusedError) as error:
@@ -44,15 +36,6 @@ def mail_concerns() -> None:
     database.call_retrying("finish_concern_look")
 
 
-def _check() -> Any:
-    """Return the findings of `saferoute check`. A check that cannot run is itself a problem."""
-    try:
-        return _CHECK.run(_CHECK_S)
-    except (subprocess.TimeoutExpired, OSError, ValueError):
-        text = "`saferoute check` gave the worker no result. Run it on that machine to see why."
-        return [{"subject": "check", "level": "problem", "text": text}]
-
-
 def _message(address: str, news: list[dict[str, Any]]) -> Message:
     site = settings().public_url or settings().issuer
     titles: dict[str, list[str]] = {}
@@ -62,14 +45,12 @@ def _message(address: str, news: list[dict[str, Any]]) -> Message:
         titles.setdefault(heading, []).append(each["title"])
         began = datetime.fromisoformat(each["began_at"]).astimezone(UTC)
         facts = f"began {began:%Y-%m-%d %H:%M} UTC"
-        if each["host"]:
-            facts += f", seen on {each['host']}"
         if each["news"] == "ended":
             paragraphs.append(f"{heading}: {each['title']} ({facts})")
         else:
             urgency = "act now" if each["is_red"] else "look at it"
             paragraphs.append(f"{heading}, {urgency}: {each['title']} ({facts})\n{each['says']}")
-    paragraphs.append(f"Run `saferoute check` for all problems. Some are also on {site}/operate.")
+    paragraphs.append(f"See all concerns with `saferoute check`, or at {site}/operate.")
     summary = " ".join(f"{heading}: {', '.join(names)}." for heading, names in titles.items())
     return Message(
         channel="email",

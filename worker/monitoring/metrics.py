@@ -16,7 +16,7 @@ from prometheus_client.registry import Collector
 
 from common.settings import Settings
 from worker.monitoring import refusals
-from worker.monitoring.checklist import Checklist
+from worker.monitoring.verdict import Verdict
 from worker.runtime import database
 
 _LOG = logging.getLogger("saferoute.worker")
@@ -151,7 +151,7 @@ def serve(values: Settings) -> None:
     """Serve the metrics in a background thread. If the port is in use, only log a warning."""
     registry = CollectorRegistry()
     registry.register(State())
-    registry.register(Checklist())
+    registry.register(Verdict())
     try:
         start_http_server(values.worker_metrics_port, values.admin_host, registry)
         refusals.count(values.admin_host, values.worker_metrics_port, registry)

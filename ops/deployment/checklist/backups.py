@@ -5,6 +5,7 @@ from contextlib import suppress
 import psycopg
 
 from common.settings import Settings
+from common.system.findings import Level
 from ops.database.backups import beside, pgbackrest, recovery, unrepaired
 from ops.database.backups import health as backup_health
 from ops.deployment.checklist.context import (
@@ -13,7 +14,6 @@ from ops.deployment.checklist.context import (
     connect,
     own_profile,
 )
-from ops.deployment.install.findings import Level
 
 _LEVELS: dict[str, Level] = {"green": "ok", "red": "problem"}
 

@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from itertools import groupby
 from typing import Any
 from urllib.parse import urljoin
 
@@ -22,32 +23,28 @@ from prometheus_client.parser import text_string_to_metric_families
 from common.security.tls import EXPIRY_METRIC
 from common.settings import Settings
 from common.settings.own_servers import system_authorities
+from common.system.findings import Finding, Measurement
 from common.system.paths import HOME
 from ops.deployment import cluster_state
 from ops.deployment.checklist.context import TIMEOUT_S
-from ops.deployment.ha.certificates import RENEW_DAYS
 from ops.deployment.ha.identities import ALL_ISSUED
 from ops.deployment.ha.inventory import ANALYSTS_PORT
-from ops.deployment.install.findings import Finding
 from ops.servers.identity import NOBODY
 
 Ends = dict[str, datetime]
 """When certificates expire, by a description of each."""
-_PROBLEM_DAYS = 14
+_RENEW = "Renew it (docs/how-to/watch-the-alarm.md#certificates)."
 _SSL_REQUEST = struct.pack("!ii", 8, 80877103)
 """The message that asks PostgreSQL to begin TLS."""
 _PROBES = 64
 
 
-def judge(name: str, end: datetime, warning_days: int = RENEW_DAYS) -> Finding:
-    """Return the finding about a certificate that expires at `end`."""
+def measure(name: str, end: datetime) -> Measurement:
+    """Describe a certificate that expires at `end`."""
     days = (end - datetime.now(UTC)) / timedelta(days=1)
-    when = f"{end:%Y-%m-%d}, in {round(days)} days"
-    if days >= warning_days:
-        return Finding("certificate", "ok", f"{name} is valid until {when}")
-    fate = f"expired on {end:%Y-%m-%d}" if days < 0 else f"expires on {when}"
-    text = f"{name} {fate}: renew it (docs/how-to/watch-the-alarm.md#certificates)"
-    return Finding("certificate", "problem" if days < _PROBLEM_DAYS else "warning", text)
+    when = f"expires on {end:%Y-%m-%d}, in {round(days)} days"
+    text = f"{name} {f'expired on {end:%Y-%m-%d}' if days < 0 else when}"
+    return Measurement("certificate", name, text, _RENEW, expires_at=end)
 
 
 def chain(name: str, connection: Any) -> Ends:
@@ -64,8 +61,8 @@ def chain(name: str, connection: Any) -> Ends:
     }
 
 
-def inner(values: Settings) -> Iterator[Finding]:
-    """Report the certificates between our own programs that expire soon, or else the next one."""
+def inner(values: Settings) -> Iterator[Finding | Measurement]:
+    """Measure the certificates between our own programs, as one line for each day of expiry."""
     ends = _in_files(values)
     with ThreadPoolExecutor(_PROBES) as pool:
         asked = {name: pool.submit(probe) for name, probe in _probes(values)}
@@ -75,8 +72,10 @@ def inner(values: Settings) -> Iterator[Finding]:
             ends |= answer.result()
         except (OSError, httpx.HTTPError):
             silent.append(name)
-    found = [judge(name, ends[name]) for name in sorted(ends, key=ends.__getitem__)]
-    yield from [each for each in found if each.level != "ok"] or found[:1]
+    for _, group in groupby(sorted(ends, key=ends.__getitem__), lambda name: ends[name].date()):
+        first, *others = group
+        more = f", like {len(others)} more," if others else ""
+        yield measure(first + more, ends[first])
     if silent:  # This has its own subject, so that an outage is not announced as an expiry.
         text = f"cannot read the certificate of {', '.join(silent)}: see `saferoute status`"
         yield Finding("TLS", "warning", text)
@@ -105,7 +104,7 @@ def _probes(values: Settings) -> Iterator[tuple[str, Callable[[], Ends]]]:
             yield name, partial(_served, name, (host, port), context, program == "PostgreSQL")
     if values.tls_certificate:
         for member in cluster_state.processes():
-            # Only these serve TLS. Reading beat's metrics would also start another check.
+            # Only these serve TLS.
             if member.url and member.package == "api":
                 yield member.name, partial(loaded, member.name, member.url)
 

@@ -1,7 +1,6 @@
 """Checks of the cities: the age of their crimes and maps, and their emergency numbers."""
 
 import shlex
-from datetime import UTC, datetime
 
 from common.settings import Settings
 from ops.deployment.checklist.context import (
@@ -11,7 +10,6 @@ from ops.deployment.checklist.context import (
     connect,
     lacks_function,
 )
-from ops.deployment.install.findings import Level
 
 _CITIES = """
 select c.name, (d.until at time zone c.time_zone - interval '1 s')::date,
@@ -40,20 +38,11 @@ def crime_data(_: Settings) -> Verdicts:
                 f"{name} is the made-up demo city: run `saferoute cities remove {name}`",
                 FOR_GOING_LIVE,
             )
-        elif until is None:
-            yield (
-                "warning",
-                f"{name} has no crimes, so risk is unknown: run "
-                f"`saferoute import crime FILE --city {shlex.quote(name)}`",
-            )
-        else:
-            days = max((datetime.now(UTC).date() - until).days, 0)
-            text = f"{name} has crimes until {until:%Y-%m-%d}, {days:,} days ago"
-            if age == "recent":
-                yield "ok", text
-            else:
-                level: Level = "problem" if age == "abandoned" else "warning"
-                yield level, f"{text}: import newer ones", FOR_GOING_LIVE
+        elif age == "abandoned":
+            text = f"{name} has crimes only until {until}: import newer ones"
+            yield "problem", text, FOR_GOING_LIVE
+        elif age == "recent":
+            yield "ok", f"{name} has crimes until {until}"
 
 
 def maps(_: Settings) -> Verdicts:

@@ -9,8 +9,8 @@ from rich.console import Console
 from rich.markup import escape
 
 from common.settings import settings
-from ops.deployment.checklist.runner import findings
-from ops.deployment.install.findings import Finding
+from common.system.findings import Finding
+from ops.deployment.checklist.runner import findings, take_readings
 from ops.shared import console
 from ops.shared.trial import is_trial
 
@@ -28,19 +28,22 @@ For details:
 
 def check(
     as_json: console.AsJson = False,
-    skip: Annotated[list[str] | None, typer.Option(hidden=True)] = None,  # for the workers
+    scheduled: Annotated[bool, typer.Option(hidden=True)] = False,  # for worker-beat
 ) -> None:
     """Check that people can rely on this installation, and exit with 1 if there is a problem.
 
-    It logs in to each provider, and checks the public address, programs, workers, failed messages,
-    replicas, partitions, Redis, disks, backups, settings, and the age of crimes and maps. It warns
-    a month before certificates, transaction ids or sequences run out. It changes nothing and sends
-    no message. On a trial, the steps to going live are listed apart, but also cause exit code 1.
+    It logs in to each provider, and tries the public address, Redis, disks, backups and settings.
+    It reports these readings to the database, and prints its verdict on them and on the programs,
+    alerts, replicas, partitions, crimes and maps. It changes nothing else, and sends no message.
+    On a trial, the steps to going live are listed apart, but also cause exit code 1.
 
     For details, use `status`, `stack status`, `ha status`, `replicas status`, `partitions health`
     and `backup health`.
     """
-    found = findings(skip or ())
+    if scheduled:
+        take_readings()
+        return
+    found = findings()
     if as_json:
         console.show([asdict(finding) for finding in found], as_json)
     else:

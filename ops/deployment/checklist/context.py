@@ -8,7 +8,7 @@ import psycopg
 
 from common.security import signing_keys
 from common.settings import Settings, environment_file
-from ops.deployment.install.findings import Level
+from common.system.findings import Level
 from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
 from ops.shared import upkeep

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from common.settings import Settings
+from common.system.findings import Finding
 from ops.deployment.checklist.context import connect
-from ops.deployment.install.findings import Finding
 
 # An unreadable sequence is worth a warning only if it is small enough ever to run out.
 _COUNTERS = """

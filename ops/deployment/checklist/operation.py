@@ -1,10 +1,6 @@
-"""Checks of the running platform: its database, programs, workers and recent messages."""
+"""Checks of the running platform: its database, its programs and its senders."""
 
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
-
-import psycopg
 
 from common.providers.senders import senders
 from common.settings import Settings
@@ -20,56 +16,15 @@ from ops.deployment.checklist.context import (
     own_profile,
 )
 from ops.deployment.ha import replicas as members
-from ops.deployment.install.findings import Finding, Level
 from ops.deployment.local import redis_nodes, service
 from ops.servers.processes import answers
 
-_CONCERNS = {
-    "workers": ("workers", "no task, watched walk or alert waits for a worker"),
-    "undelivered_alerts": ("alerts", "no message about an alert is late or was given up"),
-    "feeds": ("feeds", "no feed fails or has stopped growing, and no map is over a year old"),
-    "vacuum": ("vacuum", "no old transaction, standby or slot holds it back"),
-}
-"""The subject and the "ok" text of the rows of `ops.concerns()` that are always shown. Other rows
-are shown only while they are red.
-"""
-_SELF_TEST = "select passed_at, age_s, duration_s, problem from ops.self_test"
 # A restore resets its settings for the recovery, which have no effect on a primary.
 _PENDING_RESTART = """
 select string_agg(name, ', ') from pg_settings
 where pending_restart and name !~ '^(recovery_target|hot_standby)'
 """
 _TABLESPACES = "select spcname from pg_tablespace where pg_tablespace_location(oid) like '/%'"
-_FAILURES_IN_A_ROW = 3
-"""A channel is broken if its last messages failed for this many recipients. One or two failures may
-be mistyped addresses.
-"""
-_MESSAGES = """
-with recent as (
-    select channel, md5(address) as recipient, created_at as queued_at, error,
-        status = 'failed' or (sent_at is null and error is not null) as has_failed
-    from core.outbound_messages
-    where created_at > now() - interval '1 hour' and (sent_at is not null or error is not null)
-        and (error like 'withheld %') is not true
-    union all
-    select channel, encode(address_digest, 'hex'), queued_at, error,
-        state = 'failed' or sent_at is null
-    from core.alert_deliveries
-    where queued_at > now() - interval '1 hour' and (sent_at is not null or error is not null)
-        and channel <> 'live' and state <> 'cancelled'
-), marked as (
-    select *, queued_at > coalesce(
-        max(queued_at) filter (where not has_failed) over (partition by channel), '-infinity'
-    ) as is_after_last_success
-    from recent
-)
-select channel, count(*), count(*) filter (where has_failed),
-    count(distinct recipient) filter (
-        where is_after_last_success and error not in ('channel not configured', 'endpoint gone')
-    ),
-    (array_agg(error order by queued_at desc) filter (where has_failed))[1]
-from marked group by channel order by channel
-"""
 
 
 def database(values: Settings) -> Verdicts:
@@ -127,62 +82,6 @@ def own_changes(_: Settings) -> Verdicts:
     yield from found or [("ok", "no added object, right or setting endangers alerts or privacy")]
 
 
-def clock_steps() -> list[str]:
-    """Return a sentence if the primary's clock has stepped lately. An old schema notes no steps."""
-    with suppress(psycopg.errors.UndefinedFunction), connect() as connection:
-        return [says for (says,) in connection.execute("select ops.clock_step()") if says]
-    return []
-
-
-def concerns(_: Settings) -> Iterator[Finding]:
-    """Report what the operator's page shows: red as a problem, and yellow as a warning."""
-    with connect() as connection:
-        rows = connection.execute("select concern, state, says, manual from ops.concerns()")
-        found = sorted(rows.fetchall())
-        ((passed_at, age_s, duration_s, failure),) = connection.execute(_SELF_TEST).fetchall()
-    for sentence in clock_steps():
-        yield Finding("clock", "warning", f"{sentence} (docs/explanations/clock.md)")
-    for concern, state, says, manual in found:
-        subject, all_is_well = _CONCERNS.get(concern, (concern.replace("_", "-"), None))
-        if state == "red" or (state == "yellow" and all_is_well):
-            # "services" is also red for one user's dead webhook. Our providers have probes.
-            level: Level = "problem" if state == "red" and concern != "services" else "warning"
-            yield Finding(subject, level, f"{' '.join(says)} (docs/{manual}.md)")
-        elif all_is_well:
-            yield Finding(subject, "ok", all_is_well)
-        elif concern == "self_test":
-            if failure:
-                yield Finding(subject, "warning", f"the last test failed. {failure}")
-            elif passed_at is None:
-                yield Finding(
-                    subject, "warning", "no test alarm has arrived yet: check again in two minutes"
-                )
-            else:
-                text = f"the last test alarm arrived {age_s:.0f} s ago, and took {duration_s:.1f} s"
-                yield Finding(subject, "ok", text)
-
-
-def messages(_: Settings) -> Verdicts:
-    """Report the codes, invitations and messages about alerts that failed in the last hour."""
-    with connect() as connection:
-        rows = connection.execute(_MESSAGES).fetchall()
-    for channel, tried, failed, in_a_row, error in rows:
-        text = (
-            f"{failed:,} of {tried:,} messages by {channel} failed in the last hour, most "
-            f'recently with "{error}"'
-        )
-        # A webhook is a user's own server, so its failures say nothing about ours.
-        if in_a_row >= _FAILURES_IN_A_ROW and channel != "webhook":
-            yield (
-                "problem",
-                f"{text}, and none was sent since: see docs/how-to/message-providers.md",
-            )
-        elif failed:
-            yield "warning", text
-    if not any(row[2] for row in rows):
-        yield "ok", f"{sum(row[1] for row in rows):,} sent in the last hour, and none failed"
-
-
 def sender_limits(values: Settings) -> Verdicts:
     """Ask for the rate of each sender of SMS and calls, and name limits that apply to no sender."""
     known = {(each.channel, each.provider) for each in senders(values)}
@@ -233,8 +132,8 @@ def hosts(_: Settings) -> Verdicts:
         yield "ok", f"all {len(found)} processes are ready"
 
 
-def availability(_: Settings) -> Verdicts:
-    """Check that the programs of a local installation run, and start again after a reboot."""
+def processes(_: Settings) -> Verdicts:
+    """Check that the programs of a local installation run and are ready."""
     profile = own_profile()
     if profile is None:
         return
@@ -249,8 +148,6 @@ def availability(_: Settings) -> Verdicts:
                 "`saferoute stack up`"
             ),
         )
-    for sentence in redis_nodes.notices(profile):
-        yield "problem", sentence
     urls = {
         each.name: each.ready_url
         for each in profile.processes
@@ -260,9 +157,18 @@ def availability(_: Settings) -> Verdicts:
         is_ready = dict(zip(urls, pool.map(answers, urls.values()), strict=True))
     if stuck := [name for name in urls if not is_ready[name]]:
         yield "problem", f"running, but not ready: {', '.join(stuck)}. See `saferoute stack logs`"
+
+
+def availability(_: Settings) -> Verdicts:
+    """Check that a local installation survives a reboot or the failure of a server."""
+    profile = own_profile()
+    if profile is None:
+        return
+    for sentence in redis_nodes.notices(profile):
+        yield "problem", sentence
     if service.is_meant() and service.is_enabled():
         yield "ok", f"{service.UNIT} starts with the machine"
-    elif supervisor.is_in_foreground and not service.is_meant():
+    elif profile.supervisor.is_in_foreground and not service.is_meant():
         yield (
             "warning",
             "make sure that `saferoute run all` starts again after a reboot",

@@ -23,8 +23,8 @@ from common.providers.providers_file import MailServer, problem, providers_file
 from common.providers.smtp_refusals import Cause, Refusal
 from common.settings import Settings
 from common.settings.providers import GEMINI_URL, OPENAI_URL
+from common.system.findings import Level
 from ops.deployment.checklist.context import TIMEOUT_S, Verdicts
-from ops.deployment.install.findings import Level
 
 _NOBODY = "saferoute-check@example.net"
 """A recipient outside every server's own domains, so that naming it tests the right to relay."""

@@ -1,11 +1,18 @@
 """The list of checks, and how they run: at the same time, and within one deadline."""
 
+import socket
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 from functools import partial
+from typing import Any, get_args
 
+import psycopg
+
+from common.redis import readings as redis_readings
 from common.settings import Settings, settings
+from common.system.findings import Finding, Level, Result, reading
 from ops.deployment.checklist import (
     backups,
     capacity,
@@ -18,19 +25,100 @@ from ops.deployment.checklist import (
     pages,
     providers,
     site,
+    verdict,
 )
-from ops.deployment.checklist.context import Verdicts
+from ops.deployment.checklist.context import OLD_SCHEMA, Verdicts
 from ops.deployment.install import checks
-from ops.deployment.install.findings import Finding
+from ops.shared.trial import is_trial
 
-Check = Callable[[Settings], Iterable[Finding]]
+Check = Callable[[Settings], Iterable[Result]]
 _DEADLINE_S = 30
 """A check that takes longer is a problem. Without a deadline, a dead mount would hang them all."""
+_SLOW = {
+    *("schema", "own changes", "server log", "backups", "retention", "leaves"),
+    *("crime data", "maps", "emergency", "pages", "ntfy"),
+}
+"""The scheduler repeats these hourly. They change rarely and take seconds of CPU, partly in
+PostgreSQL, or count against a provider's quota.
+"""
+_EVERY_S = dict.fromkeys(_SLOW, 3600) | {redis_readings.PROBE: redis_readings.EVERY_S}
+_MOMENTARY = {"processes", "hosts", "route engine"}
+"""These look at processes, as `saferoute status` does without a database. They are not reported,
+because a roll would leave them red. The database knows the programs by their heartbeats.
+"""
+_AGAIN_S = 20
 
 
-def findings(skipped: Collection[str] = ()) -> list[Finding]:
-    """Run all checks but the skipped. One that fails to run is a problem, and the rest continue."""
-    every: dict[str, Check] = {
+def findings() -> list[Finding]:
+    """Run all probes, report their readings, and return the verdict with the worst last."""
+    results = run(_probes(), settings())
+    own = [each for found in results.values() for each in found]
+    try:
+        verdict.report(_readings(results))
+        rows = verdict.rows(socket.gethostname())
+    except psycopg.Error as error:
+        missing = [Finding("database", "problem", verdict_failure(error))]
+        return list(dict.fromkeys([*map(verdict.unjudged, own), *missing]))
+    apart = [
+        verdict.unjudged(each)
+        for probe, found in results.items()
+        for each in found
+        if probe in _MOMENTARY or _is_advice(each)
+    ]
+    steps = {(each.subject, each.text) for each in own if _is_step(each)}
+    judged = [
+        replace(each, is_for_going_live=(each.subject, each.text) in steps)
+        for each in map(verdict.as_finding, rows)
+    ]
+    return sorted(judged + apart, key=lambda each: get_args(Level).index(each.level))
+
+
+def take_readings() -> None:
+    """Run the probes that are due, and report their readings. Raises psycopg.Error."""
+    skipped = verdict.fresh_probes() | _MOMENTARY | {redis_readings.PROBE}
+    due = {name: probe for name, probe in _probes().items() if name not in skipped}
+    results = run(due, settings())
+    # One lost packet or a restart must not wake the operator, so a failure has to repeat.
+    again = {
+        name: due[name]
+        for name, found in results.items()
+        if name not in _SLOW
+        and any(isinstance(f, Finding) and f.level != "ok" and not _is_advice(f) for f in found)
+    }
+    verdict.report(_readings({name: results[name] for name in results.keys() - again.keys()}))
+    if again:
+        time.sleep(_AGAIN_S)
+        verdict.report(_readings(run(again, settings())))
+
+
+def verdict_failure(error: psycopg.Error) -> str:
+    """Say why the database gives no verdict."""
+    if isinstance(error, psycopg.errors.UndefinedFunction):
+        return OLD_SCHEMA
+    return f"cannot be checked: {_reason(error)}"
+
+
+def _is_step(result: Result) -> bool:
+    return isinstance(result, Finding) and result.is_for_going_live
+
+
+def _is_advice(result: Result) -> bool:
+    """Return whether it is about a choice, which would be a concern for as long as that stands."""
+    if not isinstance(result, Finding) or not result.is_for_going_live:
+        return False
+    return result.level == "warning" or is_trial(settings())
+
+
+def _readings(results: Mapping[str, Iterable[Result]]) -> list[dict[str, Any]]:
+    return [
+        reading(probe, (each for each in found if not _is_advice(each)), _EVERY_S.get(probe))
+        for probe, found in results.items()
+        if probe not in _MOMENTARY
+    ]
+
+
+def _probes() -> dict[str, Check]:
+    return {
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
         **_of_subjects({"server files": configuration.server_settings}),
         "public address": site.public_address,
@@ -38,14 +126,13 @@ def findings(skipped: Collection[str] = ()) -> list[Finding]:
         **_of_subjects({"database": operation.database, "schema": operation.schema}),
         **_of_subjects({"own changes": operation.own_changes, "channels": providers.channels}),
         **_of_subjects({each.subject: each.examine for each in providers.PROVIDERS}),
-        **_of_subjects({"messages": operation.messages, "senders": operation.sender_limits}),
-        "concerns": operation.concerns,
+        **_of_subjects({"senders": operation.sender_limits}),
         "counters": counters.counters,
         "Redis": checks.redis,
+        redis_readings.PROBE: redis_readings.read,
+        "disks": capacity.disks,
         **_of_subjects(
             {
-                "Redis memory": capacity.redis_memory,
-                "disks": capacity.disks,
                 "leaves": capacity.leaves,
                 "backups": backups.backups,
                 "monitoring": monitoring.monitoring,
@@ -61,16 +148,16 @@ def findings(skipped: Collection[str] = ()) -> list[Finding]:
         "server log": checks.server_log,
         **_of_subjects({"failover": operation.failover}),
         **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
+        "processes": _of_subjects({"availability": operation.processes})["availability"],
     }
-    return run({name: each for name, each in every.items() if name not in skipped}, settings())
 
 
 def run(
     every: Mapping[str, Check], values: Settings, deadline_s: float = _DEADLINE_S
-) -> list[Finding]:
-    """Run the checks at the same time, and return their findings in the order of `every`."""
+) -> dict[str, list[Result]]:
+    """Run the checks at the same time. One that fails to run is a problem, and hides no other."""
     late = f"cannot be checked: no result after {deadline_s:g} s"
-    found = {name: [Finding(name, "problem", late)] for name in every}
+    found: dict[str, list[Result]] = {name: [Finding(name, "problem", late)] for name in every}
 
     def attempt(name: str) -> None:
         try:
@@ -85,7 +172,7 @@ def run(
         thread.start()
     for thread in threads:
         thread.join(max(end - time.monotonic(), 0))
-    return [finding for name in every for finding in found[name]]
+    return dict(found)
 
 
 def _reason(error: Exception) -> str:

@@ -8,18 +8,13 @@ from urllib.parse import urlsplit
 import httpx
 
 from common.settings import Settings
+from common.system.findings import Finding, Measurement
 from ops.deployment.checklist import certificates
 from ops.deployment.checklist.context import TIMEOUT_S, connect, key_ids, own_profile
-from ops.deployment.ha.certificates import RENEW_DAYS
-from ops.deployment.install.findings import Finding
-from ops.deployment.local.public import Https
 from ops.shared.trial import is_reached_by_others
 
-_ACME_DAYS = 28
-"""certbot renews at 30 days, and runs once a day. An earlier warning would precede each renewal."""
 
-
-def public_address(values: Settings) -> Iterator[Finding]:
+def public_address(values: Settings) -> Iterator[Finding | Measurement]:
     """Check the address that people use."""
     url = values.public_url
     # For a cluster, the settings on the operator's machine lack the URL, so query the database.
@@ -35,13 +30,11 @@ def public_address(values: Settings) -> Iterator[Finding]:
             f"{url} has no HTTPS, so positions travel unencrypted: use an https:// address"
         )
     else:
-        profile = own_profile()
-        is_automatic = profile and profile.public and profile.public.https is Https.ACME
-        yield from examine_site(url, key_ids(values), _ACME_DAYS if is_automatic else RENEW_DAYS)
+        yield from examine_site(url, key_ids(values))
 
 
-def examine_site(url: str, our_keys: set[str], warning_days: int = RENEW_DAYS) -> Iterator[Finding]:
-    """Check that an HTTPS address leads to this platform, and that its certificate is not expiring.
+def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding | Measurement]:
+    """Check that an HTTPS address leads to this platform, and measure its certificate.
 
     The platform is recognised by finding one of `our_keys` in the JWKS that the address serves.
     """
@@ -68,7 +61,7 @@ def examine_site(url: str, our_keys: set[str], warning_days: int = RENEW_DAYS) -
         yield Finding("public address", "ok", f"{url} reaches this platform")
         if ends:
             first = min(ends, key=ends.__getitem__)
-            yield certificates.judge(first, ends[first], warning_days)
+            yield certificates.measure(first, ends[first])
 
 
 def _problem(text: str) -> Finding:

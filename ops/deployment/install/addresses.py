@@ -12,8 +12,8 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from common.settings import Settings
+from common.system.findings import Finding
 from ops.database.schema import sources
-from ops.deployment.install.findings import Finding
 
 _SESSIONS = 6
 """The number of sessions opened to each address, to detect load balancing over several servers.

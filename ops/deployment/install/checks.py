@@ -20,9 +20,9 @@ from common.redis.failures import describe
 from common.redis.keys import last_key, sessions_key
 from common.security.tls import TlsError
 from common.settings import Settings
+from common.system.findings import Finding
 from ops.database.partitions import client_programs
 from ops.deployment.install import needs
-from ops.deployment.install.findings import Finding
 from ops.shared.errors import OperatorError
 
 _REDIS_MAJOR = 7

@@ -11,11 +11,11 @@ from psycopg import sql
 
 from common.security import signing_keys, tls
 from common.settings import Settings, environment_file, settings
+from common.system.findings import Finding
 from common.system.paths import HOME
 from ops.database.schema import command as migrate
 from ops.database.schema import sources
 from ops.deployment.install import addresses, checks, configuration, needs, server
-from ops.deployment.install.findings import Finding
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 

@@ -1,17 +1,5 @@
-"""The result of a check, shared by `saferoute install --check` and `saferoute check`."""
+"""Moved."""
 
-from dataclasses import dataclass
-from typing import Literal
+from common.system.findings import Finding, Level
 
-Level = Literal["ok", "warning", "problem"]
-
-
-@dataclass(frozen=True)
-class Finding:
-    """One line of a checklist. For a warning or a problem, the text includes the remedy."""
-
-    subject: str
-    level: Level
-    text: str
-    is_for_going_live: bool = False
-    """Whether this is only a step that is still to be taken, which a trial does not need."""
+__all__ = ["Finding", "Level"]

@@ -13,10 +13,10 @@ from psycopg import sql
 from psycopg.conninfo import make_conninfo
 
 from common.settings import Settings
+from common.system.findings import Finding
 from ops.database.schema import sources
 from ops.deployment.install import checks, needs
 from ops.deployment.install.addresses import reason
-from ops.deployment.install.findings import Finding
 from ops.deployment.install.needs import OWNER
 from ops.servers.postgres import MINIMUM_VERSION
 from ops.shared import logins

@@ -20,6 +20,6 @@ end
 $$;
 
 comment on function api.operator_concerns() is
-'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts, and `open_alerts` lists the 20 most urgent. `primary` has the standbys and their lag. `self_test` is the result of the platform''s test of its own alarm. `backups` has their `state`, which may also be `unknown`, and its reason.';
+'List the health checks that alert operators, worst first. They are the same as those of `saferoute check`. Each has a `state` (`red`, `yellow`, `unknown` or `green`), its problems with their remedies (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts, and `open_alerts` lists the 20 most urgent. `primary` has the standbys and their lag. `self_test` is the result of the platform''s test of its own alarm. `backups` has their `state`, which may also be `unknown`, and its reason.';
 alter function api.operator_concerns() owner to saferoute_api;
 grant execute on function api.operator_concerns() to web_operator;

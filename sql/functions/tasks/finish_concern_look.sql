@@ -6,6 +6,6 @@ select core.finish_concern_look(now())
 $$;
 
 comment on function tasks.finish_concern_look() is
-'Records that the news of tasks.note_concerns have been e-mailed.';
+'Records that the news of tasks.find_concern_news have been e-mailed.';
 alter function tasks.finish_concern_look() owner to saferoute_tasks;
 grant execute on function tasks.finish_concern_look() to worker;

@@ -28,6 +28,7 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     town.call("end_journey", ended, journey_id=ended.journey_id)
     town.call("raise_sos", walk, alert_id=walk.journey_id)
 
+    town.one("update ops.thresholds set amount = 0 where name = 'unanswered_red_s' returning 1")
     await open_desk(town, page, "web_operator")
     figures = page.get_by_role("list", name="Right now")
     await expect(figures.locator("strong")).to_have_text(
@@ -97,9 +98,8 @@ async def test_a_dead_redis_node_is_flagged_on_the_page(
     town: Town, page: Page, redis_cluster: TestCluster
 ) -> None:
     await open_desk(town, page, "web_operator")
-    await expect(page.locator("#concern-redis")).to_contain_text("Fine")
-    with redis_cluster.killed(node := redis_cluster.master_of("any key")):
-        await expect(page.locator("#concern-redis")).to_contain_text(f"{node.port} does not answer")
+    await expect(page.locator("#concern-redis")).to_contain_text("Unknown")
+    with redis_cluster.killed(redis_cluster.master_of("any key")):
         await expect(page.locator("#redis")).to_contain_text("master, down")
         await assert_accessible(page)
 
@@ -152,3 +152,28 @@ async def test_the_partitions_open_at_the_newest_and_stay_where_they_are_read(
         await expect(months.first).to_be_in_viewport()
     finally:
         town.one("update core.cities set display_name = null returning 1")
+
+
+async def test_a_dead_primary_is_the_first_card_and_nothing_stays_fine(town, page) -> None:
+    await page.goto(f"{town.api.url}/operate")
+    await page.get_by_label("Token").fill(bearer("web_operator")["Authorization"])
+    await page.get_by_role("button", name="Open").click()
+    await expect(page.locator("#concerns")).to_contain_text("Fine")
+    town.one("update core.site set public_url = public_url returning 1")
+    with read_only(town):
+        first = page.locator("#problems li").first
+        await expect(first).to_contain_text("no alarm can be raised")
+        await expect(page.locator("#concerns")).not_to_contain_text("Fine")
+        await expect(page.locator("#postgres .red")).to_contain_text("Does not answer")
+        await page.reload()
+        await expect(first).to_contain_text("saferoute status")
+    await expect(page.locator("#postgres")).to_contain_text("Takes all writes")
+
+
+async def test_the_positions_open_at_today(town, page) -> None:
+    await page.set_viewport_size({"width": 390, "height": 780})
+    await open_desk(town, page, "web_operator")
+    strip = page.get_by_role("region", name="Positions by day")
+    await strip.scroll_into_view_if_needed()
+    await expect(strip.locator("thead [aria-current]")).to_be_in_viewport(ratio=0.9)
+    await expect(strip.get_by_role("columnheader").last).not_to_be_in_viewport()

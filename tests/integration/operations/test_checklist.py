@@ -8,16 +8,16 @@ from pathlib import Path
 
 import psycopg
 import pytest
+from worker.runtime.check import Check
 
 from common.settings import Settings
+from common.system.findings import Finding
 from common.system.paths import REPOSITORY
 from ops.deployment.checklist import capacity, configuration, runner
-from ops.deployment.install.findings import Finding
 from tests.fixtures.stand_ins import StandIns
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 from tests.support.source_files import source_files
-from worker.runtime.check import Check
 
 MESSAGE = """
 insert into core.outbound_messages (

@@ -12,7 +12,7 @@ def test_the_operator_gets_concerns_and_the_problems_of_check_in_one_mail(worker
     workers.db.execute("update core.self_test set failures = 2, problem = 'Start nginx.'")
     # An earlier look has seen both, so that one run of `saferoute check` is enough.
     workers.db.execute(
-        "select core.note_concerns('elsewhere', %s, now() - interval '1 minute')",
+        "select core.find_concern_news('elsewhere', %s, now() - interval '1 minute')",
         ['[{"subject": "secrets", "level": "problem", "text": "old"}]'],
     )
     with StandIns() as stand_ins:

@@ -25,7 +25,7 @@ def promtool(*words):
 
 
 def test_the_alerting_rules_pass_their_promtool_unit_tests():
-    promtool("test", "rules", "rules_test.yml", "check_rules_test.yml")
+    promtool("test", "rules", "rules_test.yml", "verdict_rules_test.yml")
 
 
 def test_the_scrape_configurations_are_valid():

@@ -1,6 +1,7 @@
-create or replace function ops.verdict(p_only_urgent boolean default false)
+create or replace function ops.verdict(p_only_urgent boolean default false, p_host text default null)
 returns table (
-    concern text, subject text, title text, state text, says text, remedy text, manual text, is_urgent boolean
+    concern text, subject text, title text, state text, says text, remedy text, manual text, is_urgent boolean,
+    hosts text[]
 )
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
@@ -37,23 +38,57 @@ begin
         select 'clock', 'yellow', s.sentence, null from ops.clock_step() as s (sentence) where s.sentence is not null
     ),
 
-    judged as (
+    reported as (
         select
-            k.concern, k.subject, k.title, k.manual, k.is_urgent, k.place, f.remedy,
-            coalesce(f.state, case when k.all_is_well is null then 'unknown' else 'green' end) as state,
-            coalesce(f.says, k.all_is_well, 'No host has reported a reading.') as says
-        from core.concern_kinds as k
-        left join found as f on k.concern = f.concern
+            r.subject, r.state, r.says, r.remedy, array_agg(distinct r.host order by r.host) as hosts
+        from core.judged_readings(p_host) as r
+        group by r.subject, r.state, r.says, r.remedy
+    ),
+
+    kinds as (
+        select k.place, k.concern, k.subject, k.title, k.is_urgent, k.manual, k.all_is_well from core.concern_kinds as k
+        union all
+        select distinct
+            99, regexp_replace(lower(r.subject), '\W+', '_', 'g'), r.subject,
+            upper(left(r.subject, 1)) || substr(r.subject, 2),
+            -- Alerts depend on these.
+            r.subject = any('{SMS,calls,e-mail,push,app push,ntfy,Telegram,providers file,public address}'),
+            'how-to/troubleshoot', null
+        from reported as r
+        where r.subject not in (select k.subject from core.concern_kinds as k)
+    ),
+
+    findings as (
+        select k.concern, f.state, f.says, f.remedy, null::text[] as hosts
+        from found as f
+        inner join kinds as k on f.concern = k.concern
+        union all
+        select
+            k.concern, r.state,
+            case
+                when cardinality(r.hosts) = (
+                    select count(distinct h.host) from reported as a cross join unnest(a.hosts) as h (host)
+                ) then r.says
+                else format('On %s: %s', array_to_string(r.hosts, ', '), r.says)
+            end,
+            r.remedy, r.hosts
+        from reported as r
+        inner join kinds as k on r.subject = k.subject
     )
 
-    select j.concern, j.subject, j.title, j.state, j.says, j.remedy, j.manual, j.is_urgent
-    from judged as j
-    where j.is_urgent or not p_only_urgent
-    order by core.severity(j.state) desc, j.place, j.says;
+    select
+        k.concern, k.subject, k.title, j.state, coalesce(f.says, k.all_is_well, 'No host has reported a reading.'),
+        f.remedy, k.manual, k.is_urgent, f.hosts
+    from kinds as k
+    left join findings as f on k.concern = f.concern
+    cross join lateral coalesce(f.state, case when k.all_is_well is null then 'unknown' else 'green' end) as j (state)
+    where k.is_urgent or not p_only_urgent
+    order by core.severity(j.state) desc, k.place, k.subject, f.says;
 end
 $$;
 
-comment on function ops.verdict(boolean) is
+comment on function ops.verdict(boolean, text) is
 'Judges the health of the platform, worst first. Call it on the primary. The state is red (people are in danger, or '
-'will be within days), yellow (needs attention), unknown or green. If a remedy is null, see the text and the manual.';
-grant execute on function ops.verdict(boolean) to operator, saferoute_api, saferoute_tasks;
+'will be within days), yellow (needs attention), unknown or green. If a remedy is null, see the text and the manual. '
+'"hosts" names who reported a reading. p_host adds those of a machine that has no scheduler.';
+grant execute on function ops.verdict(boolean, text) to operator, saferoute_api, saferoute_tasks;

@@ -9,5 +9,5 @@ update core.concern_looks set is_finished = true;
 $$;
 
 comment on function core.finish_concern_look(timestamptz) is
-'Records that the operator has been sent the news that core.note_concerns returned.';
+'Records that the operator has been sent the news that core.find_concern_news returned.';
 grant execute on function core.finish_concern_look(timestamptz) to saferoute_tasks;

@@ -5,6 +5,8 @@ as $$
 delete from core.counter_readings as r
 where r.read_at < now() - interval '7 days';
 
+select ops.note_sizes();
+
 insert into core.counter_readings (counter, read_at, used)
 select
     c.counter,
@@ -15,6 +17,6 @@ where c.used is not null
 on conflict do nothing
 $$;
 
-comment on function tasks.note_counters() is 'Stores a reading of each counter, and deletes those older than a week.';
+comment on function tasks.note_counters() is 'Stores a reading of each counter and disk, and deletes those older than a week.';
 alter function tasks.note_counters() owner to saferoute_tasks;
 grant execute on function tasks.note_counters() to worker;

@@ -2,19 +2,15 @@
 create table if not exists core.concern_looks (
     is_only_row boolean primary key default true check (is_only_row),
     looked_at timestamptz not null default '-infinity',
-    is_finished boolean not null default true,
-    checked_at timestamptz not null default '-infinity'
+    is_finished boolean not null default true
 );
 comment on table core.concern_looks is 'When a worker last looked for concerns to e-mail to the operator, in one row.';
 comment on column core.concern_looks.looked_at is 'When the newest look began.';
 comment on column core.concern_looks.is_finished is 'Whether that look has ended, and its e-mail, if it had one, was sent.';
-comment on column core.concern_looks.checked_at is 'When a look last included `saferoute check`.';
 insert into core.concern_looks default values on conflict do nothing;
 
 create table if not exists core.mailed_concerns (
     title text not null,
-    is_from_check boolean not null,
-    host text not null,
     is_red boolean not null,
     says text not null,
     began_at timestamptz not null,
@@ -25,13 +21,11 @@ create table if not exists core.mailed_concerns (
     news text check (news in ('began', 'continues', 'ended')),
     problems integer not null default 1,
     mailed_problems integer not null default 0,
-    primary key (title, is_from_check)
+    primary key (title)
 );
 comment on table core.mailed_concerns is 'The open concerns, and what the operator was e-mailed about each. A row is deleted once its end has been mailed.';
-comment on column core.mailed_concerns.title is 'The title in ops.concerns, or the subject in `saferoute check`.';
-comment on column core.mailed_concerns.is_from_check is 'Whether `saferoute check` found it.';
-comment on column core.mailed_concerns.host is 'The machine whose worker last saw it.';
-comment on column core.mailed_concerns.is_red is 'Whether it is red, or a problem of `saferoute check`. Otherwise it is yellow.';
+comment on column core.mailed_concerns.title is 'The title in ops.concerns.';
+comment on column core.mailed_concerns.is_red is 'Whether it is red. Otherwise it is yellow.';
 comment on column core.mailed_concerns.says is 'What is wrong, and what to do.';
 comment on column core.mailed_concerns.began_at is 'When it was first seen.';
 comment on column core.mailed_concerns.seen_at is 'When it was last seen.';

@@ -39,8 +39,7 @@ from (
         'no feed fails or has stopped growing, and no map is old'
     ),
     (18, 'crime_data', 'crime data', 'Crime data', false, 'how-to/import-crimes', 'no city lacks recent crimes'),
-    (19, 'clock', 'clock', 'Clock', false, 'explanations/clock', 'the primary''s clock has not stepped'),
-    (20, 'readings', 'readings', 'Readings of the hosts', false, 'how-to/watch-the-alarm', 'all are recent')
+    (19, 'clock', 'clock', 'Clock', false, 'explanations/clock', 'the primary''s clock has not stepped')
 ) as k (place, concern, subject, title, is_urgent, manual, all_is_well);
 comment on view core.concern_kinds is 'What ops.verdict always judges. Readings add further subjects.';
 comment on column core.concern_kinds.place is 'The order among concerns of the same state.';

@@ -1,0 +1,65 @@
+"""Report to the database what it cannot see for itself. The scheduler does so on every host."""
+
+import logging
+import socket
+import subprocess
+import threading
+import time
+from typing import Any, NoReturn
+
+import psycopg
+from psycopg.types.json import Jsonb
+
+from common.redis import readings as redis_readings
+from common.settings import Settings
+from common.system.findings import Finding, reading
+from worker.runtime import database
+from worker.runtime.command import saferoute
+
+_LOG = logging.getLogger("saferoute.worker")
+_FIRST_CHECK_S = 60
+"""The delay of the first `saferoute check`, because other programs may still be starting."""
+_CHECK_S = 150
+_FAILED = "`saferoute check` gave the scheduler no result. Run it on that machine to see why."
+
+
+def start(values: Settings) -> None:
+    """Read Redis often, and run `saferoute check` when the database asks, in background threads."""
+    threading.Thread(target=_report, args=[values], name="readings", daemon=True).start()
+
+
+def _report(values: Settings) -> NoReturn:
+    begun, checking = time.monotonic(), threading.Thread()
+    while True:
+        looked = time.monotonic()
+        is_check_due = _note(_redis(values))
+        if is_check_due and looked - begun >= _FIRST_CHECK_S and not checking.is_alive():
+            checking = threading.Thread(target=_check, name="check", daemon=True)
+            checking.start()
+        time.sleep(max(looked + redis_readings.EVERY_S - time.monotonic(), 1))
+
+
+def _redis(values: Settings) -> dict[str, Any]:
+    try:
+        found = redis_readings.read(values)
+    except Exception as error:  # A bad certificate or setting must not end the readings.
+        found = [Finding("Redis", "problem", f"cannot be checked: {type(error).__name__}")]
+    return reading(redis_readings.PROBE, found, redis_readings.EVERY_S)
+
+
+def _check() -> None:
+    try:
+        has_failed = saferoute("check", "--scheduled", timeout_s=_CHECK_S).returncode != 0
+    except (OSError, subprocess.TimeoutExpired):
+        has_failed = True
+    if has_failed:
+        _LOG.warning("[check.failed] %s", _FAILED)
+    _note(reading("check", [Finding("check", "problem", _FAILED)] if has_failed else []))
+
+
+def _note(one: dict[str, Any]) -> bool:
+    """Report a reading, and return whether a check is due. A lost reading shows as unknown."""
+    try:
+        return bool(database.call("note_readings", socket.gethostname(), Jsonb([one])))
+    except psycopg.Error:
+        return False
