@@ -41,7 +41,12 @@ LOCKS_MORE = {
         "It visits every table of personal data, and her leaf of each day on which she walked.",
     ),
     **dict.fromkeys(
-        ("api.operator_concerns", "api.operator_partitions", "tasks.find_concern_news"),
+        (
+            "api.operator_concerns",
+            "api.operator_partitions",
+            "tasks.find_concern_news",
+            "tasks.verdict",
+        ),
         "It counts the rows in the default leaf of each period.",
     ),
     "core.rebuild_city_risk": "It reads the city's leaf of every month.",
@@ -51,7 +56,7 @@ LOCKS_MORE = {
 
 WRITES_NOTHING = {
     *("api.operator_concerns", "auth.check_kept_address", "auth.preview_undo"),
-    *("tasks.vacuum_holders", "tasks.wait_for_task"),
+    *("tasks.vacuum_holders", "tasks.verdict", "tasks.wait_for_task"),
 }
 """Volatile functions that only read."""
 

@@ -176,7 +176,7 @@ def test_a_full_redis(server: Server) -> None:
             with pytest.raises(Exception, match="maxmemory"):  # noqa: PT012
                 for _ in range(1000):
                     redis.rpush("filling", os.urandom(20_000))
-            server.expect("Redis memory: Redis is full")
+            server.expect("Redis memory: ", "Nobody can sign in")
         finally:
             redis.delete("filling")
             redis.config_set("maxmemory", limit)

@@ -7,7 +7,7 @@ running servers are asked as well.
 import socket
 import ssl
 import struct
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
@@ -33,18 +33,19 @@ from ops.servers.identity import NOBODY
 
 Ends = dict[str, datetime]
 """When certificates expire, by a description of each."""
-_RENEW = "Renew it (docs/how-to/watch-the-alarm.md#certificates)."
+_MANUAL = "docs/how-to/watch-the-alarm.md#certificates"
 _SSL_REQUEST = struct.pack("!ii", 8, 80877103)
 """The message that asks PostgreSQL to begin TLS."""
 _PROBES = 64
 
 
-def measure(name: str, end: datetime) -> Measurement:
-    """Describe a certificate that expires at `end`."""
+def measure(name: str, end: datetime, others: Sequence[str] = ()) -> Measurement:
+    """Describe a certificate that expires at `end`. The remedy names the others of that day."""
     days = (end - datetime.now(UTC)) / timedelta(days=1)
     when = f"expires on {end:%Y-%m-%d}, in {round(days)} days"
     text = f"{name} {f'expired on {end:%Y-%m-%d}' if days < 0 else when}"
-    return Measurement("certificate", name, text, _RENEW, expires_at=end)
+    remedy = f"Renew {', and '.join(['it', *others])} ({_MANUAL})."
+    return Measurement("certificate", name, text, remedy, expires_at=end)
 
 
 def chain(name: str, connection: Any) -> Ends:
@@ -74,8 +75,7 @@ def inner(values: Settings) -> Iterator[Finding | Measurement]:
             silent.append(name)
     for _, group in groupby(sorted(ends, key=ends.__getitem__), lambda name: ends[name].date()):
         first, *others = group
-        more = f", like {len(others)} more," if others else ""
-        yield measure(first + more, ends[first])
+        yield measure(first, ends[first], others)
     if silent:  # This has its own subject, so that an outage is not announced as an expiry.
         text = f"cannot read the certificate of {', '.join(silent)}: see `saferoute status`"
         yield Finding("TLS", "warning", text)

@@ -33,20 +33,19 @@ def site(days: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 @pytest.mark.parametrize(
     ("days", "key", "level", "said"),
     [
-        (60, "ours", "ok", "the certificate is valid until"),
-        (29, "ours", "warning", "in 29 days: renew it"),
-        (5, "ours", "problem", "in 5 days: renew it"),
+        (60, "ours", None, "in 60 days"),
+        (5, "ours", None, "in 5 days"),
         (-1, "ours", "problem", "certificate has expired"),
         (60, "other", "problem", "is another Safe Route"),
     ],
 )
 def test_an_expiring_certificate_or_another_sites_keys_are_reported(
-    monkeypatch: pytest.MonkeyPatch, days: int, key: str, level: str, said: str
+    monkeypatch: pytest.MonkeyPatch, days: int, key: str, level: str | None, said: str
 ) -> None:
     with site(days, monkeypatch) as url:
         found = list(examine_site(url, {key}))[-1]
     assert said in found.text
-    assert found.level == level
+    assert getattr(found, "level", None) == level  # The database judges the days that are left.
 
 
 def test_an_unreachable_address_is_a_problem() -> None:

@@ -141,7 +141,7 @@ async def test_the_partitions_open_at_the_newest_and_stay_where_they_are_read(
     strip = page.get_by_role("region", name="Crimes by month")
     await strip.scroll_into_view_if_needed()
     months = strip.get_by_role("columnheader")
-    await expect(months.last).to_be_in_viewport()
+    await expect(strip.locator("thead [aria-current]")).to_be_in_viewport()
     await expect(months.first).not_to_be_in_viewport()
     await expect(strip.get_by_role("rowheader").first).to_be_in_viewport(ratio=0.9)
 
@@ -159,14 +159,18 @@ async def test_a_dead_primary_is_the_first_card_and_nothing_stays_fine(town, pag
     await page.get_by_label("Token").fill(bearer("web_operator")["Authorization"])
     await page.get_by_role("button", name="Open").click()
     await expect(page.locator("#concerns")).to_contain_text("Fine")
-    town.one("update core.site set public_url = public_url returning 1")
-    with read_only(town):
+    town.database.execute("alter role authenticator nologin")
+    try:
+        query = "select pg_terminate_backend(pid) from pg_stat_activity where usename = %s"
+        town.database.execute(query, ["authenticator"])
         first = page.locator("#problems li").first
         await expect(first).to_contain_text("no alarm can be raised")
         await expect(page.locator("#concerns")).not_to_contain_text("Fine")
         await expect(page.locator("#postgres .red")).to_contain_text("Does not answer")
         await page.reload()
         await expect(first).to_contain_text("saferoute status")
+    finally:
+        town.database.execute("alter role authenticator login")
     await expect(page.locator("#postgres")).to_contain_text("Takes all writes")
 
 

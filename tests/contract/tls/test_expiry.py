@@ -1,6 +1,6 @@
 """`saferoute check` reads the certificates that the running servers have loaded."""
 
-from functools import partial
+import re
 
 from common.settings import Settings
 from ops.deployment.checklist import certificates
@@ -13,37 +13,36 @@ def findings(town, redis_port: int, **more: object) -> list[str]:
     more = more or {"tls_ca": town.authority}
     redis = f"127.0.0.1:{redis_port}"
     values = Settings(_env_file=None, database_hosts=town.address, redis_hosts=redis, **more)
-    return [f"{each.level}: {each.text}" for each in certificates.inner(values)]
+    return [f"{each.text} {getattr(each, 'remedy', '')}" for each in certificates.inner(values)]
 
 
 def test_a_server_with_an_old_certificate_is_named_although_the_files_are_new(town, nodes) -> None:
     port = nodes.nodes[0].port
-    [healthy] = findings(town, port)
-    assert healthy.startswith("ok: ")
-    assert healthy.endswith("in 365 days")
+    healthy = findings(town, port)
+    assert "in 365 days" in healthy[0]
     town.show(town.bad["certificate has expired"])
     try:
-        said = f"problem: the certificate of PostgreSQL at {town.address} expired on"
+        said = f"the certificate of PostgreSQL at {town.address} expired on"
         wait_for(lambda: findings(town, port)[0].startswith(said), said)
     finally:
         town.show(town.good)
-        wait_for(lambda: findings(town, port) == [healthy], "the good certificate")
+        wait_for(lambda: findings(town, port) == healthy, "the good certificate")
 
 
-def test_a_providers_servers_are_checked_with_their_authority(town, nodes, monkeypatch) -> None:
-    monkeypatch.setattr(certificates, "judge", partial(certificates.judge, warning_days=4000))
+def test_a_providers_servers_are_checked_with_their_authority(town, nodes) -> None:
     port = nodes.nodes[0].port
     url = f"rediss://127.0.0.1:{port}?ssl_ca_certs={town.authority}"
     own = {"database_sslmode": "verify-full", "database_ca": town.authority, "redis_url": url}
-    assert {line.partition(" at ")[0] for line in findings(town, port, **own)} == {
-        f"warning: {issuer}the certificate of {program}"
+    said = " ".join(findings(town, port, **own))
+    assert set(re.findall(r"(the (?:authority|certificate) .*?) at ", said)) == {
+        f"{issuer}the certificate of {program}"
         for issuer in ("", "the authority CN=Safe Route cluster of ")
         for program in ("PostgreSQL", "Redis")
     }
 
 
 def test_a_server_that_does_not_answer_is_named(town) -> None:
-    assert "warning: cannot read the certificate of Redis" in findings(town, free_port())[-1]
+    assert "cannot read the certificate of Redis" in findings(town, free_port())[-1]
 
 
 def test_an_api_process_tells_what_it_has_loaded(town, api) -> None:

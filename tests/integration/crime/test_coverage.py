@@ -168,7 +168,9 @@ def test_rows_beyond_a_forces_border_leave_the_risk_unknown_and_are_reported(
     assert known == [True, False]
 
 
-@pytest.mark.parametrize(("days", "level"), [(150, "ok"), (200, "warning"), (500, "problem")])
+@pytest.mark.parametrize(
+    ("days", "level"), [(150, "green ok"), (200, "yellow"), (500, "yellow problem")]
+)
 def test_check_judges_the_age_of_crime_data_as_walks_do(
     db: psycopg.Connection, monkeypatch: pytest.MonkeyPatch, days: int, level: str
 ) -> None:
@@ -176,4 +178,5 @@ def test_check_judges_the_age_of_crime_data_as_walks_do(
     period = "tstzrange(now() - interval '9 years', now() - make_interval(days => %s))"
     db.execute(f"update core.crime_coverage set covered_period = multirange({period})", [days])
     monkeypatch.setattr(cities, "connect", lambda: nullcontext(db))
-    assert [verdict[0] for verdict in cities.crime_data(Settings())] == [level]
+    state = db.execute("select state from ops.concerns() where concern = 'crime_data'").fetchone()
+    assert [*state, *(verdict[0] for verdict in cities.crime_data(Settings()))] == level.split()

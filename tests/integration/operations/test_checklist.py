@@ -2,13 +2,13 @@
 
 import json
 import re
+import socket
 import subprocess
 import threading
 from pathlib import Path
 
 import psycopg
 import pytest
-from worker.runtime.check import Check
 
 from common.settings import Settings
 from common.system.findings import Finding
@@ -63,7 +63,7 @@ def test_a_hung_or_broken_check_is_a_problem_and_hides_no_other() -> None:
     }
     found = runner.run(every, Settings(), deadline_s=0.2)
     released.set()
-    assert found == [
+    assert [each for (each,) in found.values()] == [
         Finding("hung", "problem", "cannot be checked: no result after 0.2 s"),
         Finding("broken", "problem", "cannot be checked: division by zero"),
         fine,
@@ -75,7 +75,7 @@ def test_the_disks_of_wal_and_tablespaces_are_checked(link, tmp_path, monkeypatc
     (tmp_path / "a/pgdata/pg_tblspc").mkdir(parents=True)
     (tmp_path / "a/pgdata" / link).symlink_to("/dev")  # It is a file system of its own everywhere.
     monkeypatch.setattr(capacity, "SYSTEM_STATE", tmp_path)
-    assert any("the disk of /dev is" in text for _, text in capacity.disks(Settings()))
+    assert any("the disk of /dev (" in each.text for each in capacity.disks(Settings()))
 
 
 def test_a_missing_primary_is_named_once(own_db: psycopg.Connection) -> None:
@@ -100,7 +100,8 @@ def test_failures_for_three_recipients_in_a_row_are_a_problem(own_db: psycopg.Co
     assert after("ann", "bea", "cy", error="withheld because the warning is over")[0] == "ok"
     assert after("ann", "ann", "bea", error="smtp: 550") == (
         "warning",
-        '3 of 3 messages by email failed in the last hour, most recently with "smtp: 550"',
+        '3 of 3 messages by email failed in the last hour, most recently with "smtp: 550". '
+        "Test its provider with `saferoute check`. (docs/how-to/message-providers.md)",
     )
     assert after("cy", error="smtp: 554")[0] == "problem"
     assert after("di", error=None)[0] == "warning"
@@ -116,8 +117,8 @@ def test_the_rates_of_senders_are_asked_for(own_db: psycopg.Connection) -> None:
     found = [each for each in json.loads(printed) if each["subject"] == "senders"]
     assert [(each["level"], each["text"].partition(",")[0]) for each in found] == [
         ("ok", "twilio (sms) sends 1 a second"),
-        ("warning", "the rate of twilio (voice) is unknown"),
         ("warning", "ops.senders has limits for twillio (voice)"),
+        ("warning", "the rate of twilio (voice) is unknown"),
     ]
 
 
@@ -125,23 +126,21 @@ def test_monitoring_repeats_a_slow_check_only_if_it_is_old_or_found_a_problem(
     own_db: psycopg.Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
-    # A worker's subprocess has a low priority, and would take minutes beside other tests.
-    monkeypatch.setattr(
-        "worker.runtime.check.saferoute", lambda *words, **_: saferoute_here(*words, **environment)
-    )
+    monkeypatch.setattr(runner, "_AGAIN_S", 0)
     own_db.autocommit = True
-    check = Check()
 
     def levels() -> list[str]:
-        return [each["level"] for each in check.run(90) if each["subject"] == "schema"]
+        assert saferoute_here("check", "--scheduled", **environment).returncode == 0
+        query = "select state from ops.verdict(p_host => %s) where subject = 'schema'"
+        return [state for (state,) in own_db.execute(query, [socket.gethostname()])]
 
-    assert levels() == ["ok"]
+    assert levels() == ["green"]
     own_db.execute("alter index core.alert_links_old rename to renamed")
-    assert levels() == ["ok"]
-    monkeypatch.setattr(check, "_kept_until", 0)
-    assert levels() == ["problem"]
+    assert levels() == ["green"]
+    own_db.execute("update core.readings set read_at = read_at - interval '61 minutes'")
+    assert levels() == ["red"]
     own_db.execute("alter index core.renamed rename to alert_links_old")
-    assert levels() == ["ok"]
+    assert levels() == ["green"]
 
 
 def test_a_sequence_near_its_end_is_reported_until_it_is_widened_as_the_manual_says(own_db) -> None:

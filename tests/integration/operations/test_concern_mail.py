@@ -1,7 +1,9 @@
 """Tests that a worker e-mails the operator what the database and `saferoute check` find."""
 
 import pytest
+from psycopg.types.json import Jsonb
 
+from common.system.findings import Finding, reading
 from tests.fixtures.stand_ins import StandIns
 from tests.support.serving import NO_REDIS
 from tests.support.workers import Workers, wait_until
@@ -10,11 +12,9 @@ from tests.support.workers import Workers, wait_until
 @pytest.mark.servers
 def test_the_operator_gets_concerns_and_the_problems_of_check_in_one_mail(workers: Workers) -> None:
     workers.db.execute("update core.self_test set failures = 2, problem = 'Start nginx.'")
-    # An earlier look has seen both, so that one run of `saferoute check` is enough.
-    workers.db.execute(
-        "select core.find_concern_news('elsewhere', %s, now() - interval '1 minute')",
-        ['[{"subject": "secrets", "level": "problem", "text": "old"}]'],
-    )
+    found = Jsonb([reading("secrets", [Finding("secrets", "problem", "None is set.")])])
+    workers.db.execute("select ops.note_readings('a', %s, true)", [found])
+    workers.db.execute("select core.find_concern_news(now() - interval '1 minute')")
     with StandIns() as stand_ins:
         workers.start(
             "default",
@@ -36,4 +36,4 @@ def test_the_operator_gets_concerns_and_the_problems_of_check_in_one_mail(worker
     assert mail["subject"].startswith("[Safe Route] New: ")
     assert "New, act now: Self-test of the alarm" in mail["text"]
     assert "Start nginx." in mail["text"]
-    assert "SAFEROUTE_SESSION_SECRET is not set" in mail["text"]
+    assert "None is set." in mail["text"]

@@ -7,8 +7,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from common.settings import settings
-from ops.deployment.checklist import operation
+from ops.deployment.checklist import verdict
 from ops.servers.postgres import Server
 from tests.support.ports import free_port
 from tests.support.postgres import GIVEN_SERVER, OPTIONS, TEMPLATE, Primary, installed_server
@@ -66,7 +65,7 @@ def test_check_the_page_and_the_metric_name_an_old_snapshot(
 
     def checked() -> tuple[str, str]:
         with upkeep_of(admin, tmp_path):
-            (found,) = (one for one in operation.concerns(settings()) if one.subject == "vacuum")
+            (found,) = (verdict.as_finding(v) for v in verdict.rows() if v["subject"] == "vacuum")
         return found.level, found.text
 
     admin.execute("create table dead as select 1")

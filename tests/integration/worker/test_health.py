@@ -54,9 +54,10 @@ def test_an_unsent_alert_shows_in_the_health_check_and_metrics(
     )
     code, said = check()
     assert code == 1
-    assert re.search(r"a delivery has waited for \d{2,} s", said)
+    assert re.search(r"Messages about alerts are late: 1", said)
 
     wait_until(lambda: "saferoute_deliveries_due 1.0" in page(port))
+    assert 'saferoute_check_state{subject="alerts"} 2.0' in page(port)
     assert 'saferoute_queue_tasks{queue="alarm"}' in page(port)
     workers.db.execute("alter role worker nologin")
     try:
@@ -78,6 +79,16 @@ def test_the_health_check_names_a_gateway_that_is_down(
     )
     code, said = check()
     assert (code, said[:15]) == (1, "acme has failed")
+
+
+@pytest.mark.servers
+def test_the_scheduler_reports_a_dead_redis_node(workers: Workers, redis_cluster) -> None:
+    port, node = free_port(), redis_cluster.master_of("any key")
+    hosts = ",".join(f"127.0.0.1:{each.port}" for each in redis_cluster.nodes)
+    with redis_cluster.killed(node):
+        workers.start("beat", SAFEROUTE_WORKER_METRICS_PORT=str(port), SAFEROUTE_REDIS_HOSTS=hosts)
+        query = "select says::text from ops.concerns() where concern = 'redis'"
+        wait_until(lambda: f"{node.port} does not" in workers.db.execute(query).fetchone()[0])
 
 
 def page(port: int) -> str:

@@ -38,6 +38,9 @@ CHANGED = {
     "core.contact_consents": {"address_digest"},
     # These flags become rows of core.owed_messages, and a count in core.alert_settings.
     "core.alerts": {"next_tier_at", "follow_up", "wrong_codes", "repeats"},
+    # The e-mails to the operator no longer run `saferoute check` themselves.
+    "core.concern_looks": {"checked_at"},
+    "core.mailed_concerns": {"is_from_check", "host"},
     # Imports no longer compare the lines of crimes.
     "core.crime_key": {"line_number"},
     "core.crime_candidates": {"stood_line"},

@@ -1,7 +1,9 @@
 """With `tls = true` in the inventory, the rendered files allow no unencrypted connection."""
 
+import re
 import subprocess
 from collections import Counter
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -135,10 +137,12 @@ def unpack(inventory: Inventory, folder: Path, name: str) -> Path:
 
 
 def expiring(unpacked: Path) -> set[str]:
-    """Return the subjects of the certificates that `check` warns of, without asking a server."""
+    """Return the subjects of the certificates in files that have at most 30 days left."""
     plain = {"database_sslmode": "disable", "redis_url": "redis://127.0.0.1"}
     found = inner(Settings(_env_file=None, tls_ca=unpacked / "ca.crt", **plain))
-    return {each.text.partition(" in ")[0] for each in found if each.level != "ok"}
+    soon = datetime.now(UTC) + timedelta(days=30)
+    said = [f"{each.name}, and {each.remedy}" for each in found if each.expires_at < soon]
+    return set(re.findall(r"(CN=[^,]+?) in /", " ".join(said)))
 
 
 @pytest.mark.parametrize("lifetime", ["DAYS", "AUTHORITY_DAYS"])

@@ -3,15 +3,17 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    with verdict as (select c.* from ops.concerns() as c),
+    with verdict as (select v.* from ops.verdict() as v),
 
     noted as (
         insert into core.mailed_concerns (title, is_red, says, problems, began_at, seen_at)
         select
-            v.title, v.state = 'red', format('%s (docs/%s.md)', array_to_string(v.says, ' '), v.manual),
-            cardinality(v.says), p_now, p_now
+            v.title, bool_or(v.state = 'red'),
+            format('%s (docs/%s.md)', string_agg(concat_ws(' ', v.says, v.remedy), E'\n'), v.manual),
+            count(*), p_now, p_now
         from verdict as v
         where v.state in ('red', 'yellow')
+        group by v.title, v.manual
         on conflict on constraint mailed_concerns_pkey do update set
             is_red = excluded.is_red, says = excluded.says, problems = excluded.problems,
             seen_at = excluded.seen_at, cleared_at = null
@@ -43,6 +45,6 @@ end
 $$;
 
 comment on function core.find_concern_news(timestamptz) is
-'Compares ops.concerns with what the operator has been told, and returns the news to e-mail. '
+'Compares ops.verdict with what the operator has been told, and returns the news to e-mail. '
 'The news stay due until core.finish_concern_look is called.';
 grant execute on function core.find_concern_news(timestamptz) to saferoute_tasks;

@@ -8,6 +8,7 @@ comment on column ops.thresholds.name is 'The limit. Its last word is the unit, 
 comment on column ops.thresholds.amount is 'Its value, which you may change.';
 comment on column ops.thresholds.meaning is 'What happens beyond it.';
 grant select, update (amount) on ops.thresholds to operator;
+grant select on ops.thresholds to saferoute_api, saferoute_tasks;
 
 insert into ops.thresholds (name, amount, meaning) values
 ('delivery_red_s', 15, 'A message about an alert that is due for longer is red.'),

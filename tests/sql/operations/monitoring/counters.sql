@@ -30,7 +30,7 @@ set local session authorization worker;
 select tasks.note_counters();
 select tasks.note_counters();
 reset session authorization;
-select bag_eq('select counter from core.counter_readings', 'select counter from ops.counters', 'each has one reading');
+select bag_eq($$select counter from core.counter_readings where counter !~ '^bytes'$$, 'select counter from ops.counters', 'each has one reading');
 update core.counter_readings set read_at = now() - interval '2 days', used = 0;
 
 select setval('public.tickets', 41);
