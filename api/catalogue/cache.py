@@ -114,7 +114,8 @@ from pg_rewrite as w
 inner join pg_class as c on c.oid = w.ev_class
 inner join pg_namespace as n on n.oid = c.relnamespace
 left join core.endpoints as e on e.endpoint = '/' || c.relname
-where w.rulename = '_RETURN' and n.nspname = any($1::text[])
+where w.rulename = '_RETURN'
+    and case when n.nspname = any($1::text[]) then ops.leaked_table(c.oid) is null end
 """
 # PostgreSQL applies a role's statement_timeout only at login, not when a session switches to the
 # role. The API therefore reads each role's timeout and enforces it itself.

@@ -15,6 +15,7 @@ import orjson
 from api.callers.overload import NEVER_SHED
 from api.catalogue.cache import SCHEMA, Catalogue
 from api.catalogue.functions import Endpoint
+from api.catalogue.sql import quoted
 from api.database.consistency import Position
 from api.database.logins import APPLICATION
 from api.database.servers import Servers
@@ -181,6 +182,10 @@ class Dispatcher:
         if call.settings is not None:
             parameters = (*parameters, orjson.dumps(call.settings).decode())
             arguments = f"core.with_settings({arguments}, ${len(parameters)})"
+        if plan.function.is_view:
+            view = f"{quoted(plan.function.schema)}.{quoted(plan.function.name)}"
+            parameters = (*parameters, view)
+            arguments = f"ops.if_view_is_safe({arguments}, ${len(parameters)})"
         contents = self._catalogue.contents
         is_priority = call.endpoint.endpoint_class in contents.priority_classes
         try:

@@ -82,8 +82,11 @@ from (
     from pg_rewrite as w
     inner join pg_class as c on c.oid = w.ev_class
     left join core.endpoints as e on e.endpoint = '/' || c.relname
-    where w.rulename = '_RETURN' and c.relnamespace = $1::regnamespace
-        and has_table_privilege($2, c.oid, 'select')
+    where w.rulename = '_RETURN'
+        and case
+            when c.relnamespace = $1::regnamespace and has_table_privilege($2, c.oid, 'select')
+                then ops.leaked_table(c.oid) is null
+        end
 ) as f
 """
 

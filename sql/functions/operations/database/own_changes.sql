@@ -13,6 +13,8 @@ select * from core.session_findings()
 union all
 select * from core.analyst_findings()
 union all
+select * from core.view_findings()
+union all
 select 'problem', format(case
     when w.is_own then 'nobody can be erased, because of your table %s: %s. Correct it, and register it again'
     else 'calls that change %s fail: %s. Correct or drop its publication'
