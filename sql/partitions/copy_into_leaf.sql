@@ -10,6 +10,7 @@ declare
     v_prefixes text [];
     v_rows bigint;
     v_part record;
+    v_replaced regclass;
     v_tablespace constant text := current_setting('default_tablespace');
 begin
     select * into v_parts from core.repartition_parts(p_repartition_id);
@@ -32,8 +33,9 @@ begin
 
     -- Build the indexes after loading the rows, which is twice as fast. They match the indexes of the time partition,
     -- so ATTACH reuses them and builds nothing.
+    v_replaced := core.replaced_leaf(p_repartition_id, v_lower);
     for v_part in
-        select coalesce(t.spcname, v_tablespace) as tablespace, case
+        select coalesce(o.tablespace, t.spcname, v_tablespace) as tablespace, case
             when k.oid is not null then format('alter table %s add %s', p_leaf, pg_catalog.pg_get_constraintdef(k.oid))
             else format(
                 'create %s index on %s %s', case when i.indisunique then 'unique' end, p_leaf,
@@ -44,6 +46,11 @@ begin
         inner join pg_catalog.pg_class as c on c.oid = i.indexrelid
         left join pg_catalog.pg_tablespace as t on t.oid = c.reltablespace
         left join pg_catalog.pg_constraint as k on k.conindid = i.indexrelid and k.contype <> 'f'
+        left join lateral (
+            select core.kept_tablespace(x.indexrelid) as tablespace
+            from pg_catalog.pg_inherits as h inner join pg_catalog.pg_index as x on x.indexrelid = h.inhrelid
+            where h.inhparent = i.indexrelid and x.indrelid = v_replaced
+        ) as o on true
         where i.indrelid = v_parts.period
         order by i.indexrelid
     loop

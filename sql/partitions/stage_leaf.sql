@@ -13,6 +13,7 @@ declare
     v_leaf regclass;
     v_name text;
     v_cells text;
+    v_tablespace name;
 begin
     select * into v_parts from core.repartition_parts(p_repartition_id);
     select s.parent, s.control, p.lower_bound, p.upper_bound into strict v_parent, v_control, v_lower, v_upper
@@ -45,6 +46,10 @@ begin
         ) as l (lower_cell, upper_cell);
     end if;
     v_leaf := core.create_partition(v_parent, v_parts.period, v_name, p_is_filled_first => true);
+    v_tablespace := core.kept_tablespace(core.replaced_leaf(p_repartition_id, nullif(p_prefix, '')));
+    if v_tablespace is not null then
+        execute format('alter table %s set tablespace %I', v_leaf, v_tablespace);
+    end if;
     execute format(
         'alter table %1$s add constraint repartition_bounds check (%2$I >= %3$L and %2$I < %4$L and %5$s)',
         v_leaf, v_control, v_lower, v_upper, coalesce(v_cells, 'true')
@@ -57,4 +62,4 @@ end
 $$;
 
 comment on function core.stage_leaf(bigint, text) is
-'Creates a new leaf partition in a repartition''s staging table. It has all columns and check constraints of its time partition, plus a check on its own bounds. An empty prefix creates the default partition.';
+'Creates a new leaf partition in a repartition''s staging table. It has all columns and check constraints of its time partition, plus a check on its own bounds. It lies in the tablespace of the leaf that it replaces. An empty prefix creates the default partition.';

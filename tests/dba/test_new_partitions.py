@@ -1,5 +1,7 @@
 """However a partition comes to be, it has what the DBA has set on its table and its template."""
 
+import re
+
 import psycopg
 import pytest
 
@@ -60,6 +62,29 @@ def test_a_tablespace_without_a_grant_is_named_and_stops_no_new_day(second_disk,
         make_day(db, day(-8), 3)
         [finding] = findings()
     assert "grant create on tablespace second_disk to saferoute_owner" in finding
+
+
+def test_a_split_and_a_merge_keep_the_tablespace_of_a_leaf(second_disk, db, environment):
+    db.execute("insert into core.regions values ('dqcj', 'Washington'), ('ez3f', 'Porto')")
+    period = make_day(db, day(40), 30)
+    db.execute(f"alter table {period}_dqcj set tablespace second_disk")
+    db.execute(f"alter index {period}_dqcj_pkey set tablespace second_disk")
+    places = f"""select distinct left(p.cell, 4), t.tablespace, i.tablespace
+        from {period} as p inner join pg_class as c on c.oid = p.tableoid
+        inner join pg_tables as t on t.tablename = c.relname
+        inner join pg_indexes as i on i.indexname = c.relname || '_pkey'
+        where t.tablespace is not null or i.tablespace is not null"""
+    db.execute("alter tablespace second_disk owner to postgres")
+    try:
+        refused = saferoute_here("partitions", "split", "dqcj")
+        assert refused.returncode == 2
+        db.execute(re.search("`(.*?)`", refused.stderr)[1])
+        for command in ("split", "merge"):
+            done = saferoute_here("partitions", command, "dqcj")
+            assert done.returncode == 0, done.stderr
+            assert db.execute(places).fetchall() == [("dqcj", "second_disk", "second_disk")]
+    finally:
+        db.execute("alter tablespace second_disk owner to saferoute_owner")
 
 
 def test_a_view_on_one_leaf_does_not_stop_the_split_of_other_days(db, environment):
