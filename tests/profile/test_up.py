@@ -64,15 +64,23 @@ def test_the_demo_walk_is_watched_and_its_sos_delivered(stack: Stack) -> None:
 
 
 def test_statement_statistics_show_functions_but_no_password(stack: Stack) -> None:
-    calls = 0
-    for server in ("primary", "replica"):
-        with stack.connect("admin", server) as operator:
-            operator.execute("set role operator")
-            kept = operator.execute("select query, calls from pg_stat_statements").fetchall()
-            slowest = operator.execute("select function_name, calls from ops.slowest_calls")
-            calls += dict(slowest.fetchall()).get("safe_routes") or 0
-        assert not any("alter role" in query.lower() for query, _ in kept)
-    assert calls > 0
+    def counted() -> int:
+        calls = 0
+        for server in ("primary", "replica"):
+            with stack.connect("admin", server) as operator:
+                operator.execute("set role operator")
+                kept = operator.execute("select query, calls from pg_stat_statements").fetchall()
+                slowest = operator.execute("select function_name, calls from ops.slowest_calls")
+                calls += dict(slowest.fetchall()).get("safe_routes") or 0
+            assert not any("alter role" in query.lower() for query, _ in kept)
+        return calls
+
+    before = counted()
+    for number in range(6):
+        trip = {"from_lon": -1.991 + number / 1e4, "from_lat": 51.213}
+        trip |= {"to_lon": -1.972, "to_lat": 51.226}
+        httpx.post(f"{stack.url}/rpc/safe_routes", json=trip).raise_for_status()
+    assert 6 <= counted() - before < 12, "a call counts once, although it takes two statements"
 
 
 def test_up_loads_a_crime_file_once_and_reports_the_period_of_its_crimes(

@@ -81,8 +81,8 @@ create or replace view ops.slowest_calls as
 with totals as (
     select
         substring(s.query, '/\*action=''([^'']+)''') as function_name,
-        -- A search in the route engine takes a second statement, which is no further call.
-        sum(s.calls) filter (where s.query not like 'select routing.format%')::bigint as calls,
+        -- A search first prepares its request to the route engine. Count only the statement that gives the answer.
+        sum(s.calls) filter (where s.query not like '%routing.plan\_%')::bigint as calls,
         sum(s.total_ms)::numeric as total_ms,
         max(s.longest_ms)::numeric as longest_ms
     from ops.call_statements() as s
