@@ -40,6 +40,8 @@ def status(as_json: console.AsJson = False) -> None:
     else:
         console.show([seen.brief for seen in found], as_json)
         for seen in found:
+            if seen.is_changing:
+                typer.echo(f"{seen.name}: A command is adding, starting or removing it.")
             for sentence in seen.problems:
                 typer.echo(f"{seen.name}: {sentence}")
         answers = next((seen.address for seen in found if seen.role != "gone"), None)

@@ -33,7 +33,7 @@ select count(*) from (
 ) as e
 """
 _LOCAL_STANDBYS = """
-select count(*) from pg_stat_replication
+select count(*) from pg_stat_replication inner join ops.standbys() using (pid)
 where client_port = -1 or client_addr in ('127.0.0.1', '::1', inet_server_addr())
 """
 

@@ -314,3 +314,5 @@ def _show(found: dict[str, Any], unregistered: list[str], as_json: bool) -> None
     typer.echo(f"Checked {' and '.join(asked)}: {verdict}.")
     for name, lsn in found["proof"]["replayed"].items():
         typer.echo(f"Replica {name} has replayed the erasure (at WAL position {lsn}).")
+    for slot in found["proof"].get("unchecked_subscribers", []):
+        typer.echo(f"The reader of the logical slot {slot} was not checked. Erase its copy too.")

@@ -76,7 +76,10 @@ def replicas(
         for name, at, is_there in streaming
         if not is_there
     ]
-    return {"asked": asked, "replayed": {name: at for name, at, _ in streaming}}, problems
+    evidence: dict[str, Any] = {"asked": asked, "replayed": {name: at for name, at, _ in streaming}}
+    if unchecked := standbys.subscribers(connection):
+        evidence["unchecked_subscribers"] = unchecked
+    return evidence, problems
 
 
 def _count_on_replica(

@@ -11,6 +11,7 @@ from common.settings import settings
 from ops.shared.logins import password
 
 _MEGABYTE = 1e6
+_CHANGING = "select name from unnest(%s::text[]) as name where ops.is_under_way('replica ' || name)"
 
 
 @dataclass
@@ -28,6 +29,8 @@ class ServerStatus:
     """The row about this server in the primary's view ops.replication_health."""
     state: str = "green"
     problems: list[str] = field(default_factory=list)
+    is_changing: bool = False
+    """Whether a command is adding, starting or removing this standby, which excuses its faults."""
 
     def add_problem(self, sentence: str, state: str = "red") -> None:
         """Record a problem. The server's state becomes `state` ("yellow" or "red"), unless it is
@@ -74,6 +77,7 @@ class _ServerReport:
     needs_standby: bool
     follows: dict[str, Any] | None
     followers: list[dict[str, Any]]
+    changing: list[str]
 
 
 def look(names: Mapping[str, str]) -> list[ServerStatus]:
@@ -93,7 +97,7 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
         address = f"{host}:{port}"
         name = names.get(address) or ("analysts" if is_analysts else address)
         try:
-            answer = _query_server(host, port, name, is_analysts)
+            answer = _query_server(host, port, name, is_analysts, list(names.values()))
         except psycopg.OperationalError as error:
             if "password authentication failed" in str(error) and not is_analysts:
                 rejection = error
@@ -148,13 +152,15 @@ def _compare(found: list[ServerStatus], answers: list[_ServerReport]) -> None:
             )
         else:
             seen.there = followers.pop(seen.here.get("name", seen.name), {})
-            _check_standby(seen, primary)
+            if seen.name in primary.changing:
+                seen.is_changing, seen.state, seen.problems = True, "green", []
+            else:
+                _check_standby(seen, primary)
     for row in followers.values():
         stranger = ServerStatus(row["name"], "gone", str(row["address"] or "-"), there=row)
         for sentence in row["problems"]:
             stranger.add_problem(sentence, row["state"])
-        if row["link"] != "backup":
-            found.append(stranger)
+        found.append(stranger)
 
 
 def _check_primary(seen: ServerStatus, primary: _ServerReport) -> None:
@@ -165,9 +171,8 @@ def _check_primary(seen: ServerStatus, primary: _ServerReport) -> None:
         )
     able = [row for row in primary.followers if not row["is_lag_tolerant"]]
     if not any(row["link"] == "streaming" for row in able):
-        seen.add_problem(
-            "No standby could take over if this primary failed. Run `saferoute replicas add`."
-        )
+        remedy = "Start one of its standbys" if able else "Run `saferoute replicas add`"
+        seen.add_problem(f"No standby could take over if this primary failed. {remedy}.")
 
 
 def _check_standby(seen: ServerStatus, primary: _ServerReport) -> None:
@@ -180,7 +185,9 @@ def _check_standby(seen: ServerStatus, primary: _ServerReport) -> None:
         )
 
 
-def _query_server(host: str, port: int, name: str, is_analysts: bool) -> _ServerReport:
+def _query_server(
+    host: str, port: int, name: str, is_analysts: bool, all_names: list[str]
+) -> _ServerReport:
     values = settings()
     # Connect to the analysts' standby as the admin, because its pg_hba.conf rejects the owner role.
     known = values.admin_conninfo if is_analysts else values.owner_conninfo
@@ -199,9 +206,8 @@ def _query_server(host: str, port: int, name: str, is_analysts: bool) -> _Server
         connection.cursor(row_factory=dict_row) as cursor,
     ):
         cursor.execute(
-            "select set_config('saferoute.lag_tolerant_replicas', %s, false),"
-            " set_config('saferoute.max_replay_lag_s', %s, false)",
-            [values.lag_tolerant_replicas, str(values.max_replay_lag_s)],
+            "select set_config('saferoute.lag_tolerant_replicas', %s, false)",
+            [values.lag_tolerant_replicas],
         )
         row = cursor.execute(
             "select is_standby, timeline, current_setting('cluster_name') as name,"
@@ -211,6 +217,7 @@ def _query_server(host: str, port: int, name: str, is_analysts: bool) -> _Server
         assert row is not None
         follows = cursor.execute("select * from ops.replay_health").fetchone()
         followers = cursor.execute("select * from ops.replication_health").fetchall()
+        changing = [each for (each,) in connection.execute(_CHANGING, [all_names])]
     return _ServerReport(
         address=f"{host}:{port}",
         name=(follows or row)["name"] or name,
@@ -219,6 +226,7 @@ def _query_server(host: str, port: int, name: str, is_analysts: bool) -> _Server
         needs_standby=row["needs_standby"],
         follows=follows,
         followers=followers,
+        changing=changing,
     )
 
 

@@ -8,11 +8,14 @@ from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
 _STREAMING = """
-select application_name, coalesce(replay_lsn::text, ''), coalesce(replay_lsn >= %s::pg_lsn, false)
-from pg_stat_replication
--- Skip backup clients, which never replay WAL. Erased data leave backups when those expire.
-where state <> 'backup' and application_name <> 'pg_receivewal'
+select application_name, replay_lsn::text, replay_lsn >= %s::pg_lsn
+from pg_stat_replication inner join ops.standbys() using (pid)
+where replay_lsn is not null  -- Its connection may have ended between the two readings.
 order by application_name, pid
+"""
+_SUBSCRIBERS = """
+select slot_name::text from pg_replication_slots
+where slot_type = 'logical' and database = current_database() order by 1
 """
 _PAUSE = 0.05
 _PATIENCE_S = 30
@@ -30,6 +33,11 @@ def replayed(
         if all(is_there for _, _, is_there in found) or time.monotonic() > deadline:
             return found
         time.sleep(_PAUSE)
+
+
+def subscribers(connection: psycopg.Connection) -> list[str]:
+    """Return the logical slots, whose readers may keep copies of rows that we cannot check."""
+    return [name for (name,) in connection.execute(_SUBSCRIBERS)]
 
 
 def await_crimes(connection: psycopg.Connection) -> None:

@@ -29,7 +29,7 @@ ATTEMPTS = 100
 """How often a statement is tried before the command gives up. Attempts are 50 to 300 ms apart."""
 JOB_WAIT_S = 3600
 """How long a nightly job waits for the maintenance lock. Workers end the job after 6,500 s."""
-_KEY = "saferoute upkeep"
+_KEY = "saferoute upkeep"  # See ops.is_under_way.
 OPTIONS = sessions.options(client_connection_check_interval="1000")
 """The server checks every second that we are still connected, so that it soon releases the locks of
 a killed command.
@@ -42,7 +42,7 @@ where l.locktype = 'advisory' and l.granted and l.objsubid = 1
 """
 _LAGGING = """
 select application_name, extract(epoch from replay_lag)
-from pg_stat_replication
+from pg_stat_replication inner join ops.standbys() using (pid)
 where replay_lag > make_interval(secs => %s) and application_name <> all(%s)
 order by replay_lag desc limit 1
 """
@@ -84,6 +84,22 @@ def exclusive(job: str | None = None) -> Iterator[psycopg.Connection]:
         finally:
             # Release the locks explicitly. The server ends a closed session a moment later, and the
             # next command of a script could still find them taken.
+            with suppress(psycopg.Error):
+                connection.execute("select pg_advisory_unlock_all()")
+
+
+@contextmanager
+def changing_replica(conninfo: str, name: str) -> Iterator[None]:
+    """Tell the primary at `conninfo` that we are adding, starting or removing this replica.
+
+    The replica is then no concern until the block ends, or this process dies.
+    """
+    with psycopg.connect(conninfo, options=OPTIONS, autocommit=True) as connection:
+        key = f"saferoute replica {name}"  # See ops.is_under_way.
+        connection.execute("select pg_advisory_lock_shared(hashtextextended(%s, 0))", [key])
+        try:
+            yield
+        finally:
             with suppress(psycopg.Error):
                 connection.execute("select pg_advisory_unlock_all()")
 

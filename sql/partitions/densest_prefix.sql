@@ -16,6 +16,8 @@ begin
         p_leaf
     ) into v_prefix using least(100, 100 * c_sampled_rows / p_rows);
     return v_prefix;
+exception when undefined_table or syntax_error then
+    return null; -- The leaf has been dropped meanwhile, after which it is printed as its number.
 end
 $$;
 

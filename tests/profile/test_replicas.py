@@ -4,6 +4,7 @@ import json
 import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -15,6 +16,7 @@ import pytest
 from ops.servers.postgres import Server
 from ops.servers.supervision import Supervisor
 from tests.support.command import saferoute, start_saferoute
+from tests.support.remedies import commands, concerns, lose_slot
 from tests.support.stack import Stack
 from tests.support.waiting import ask_until
 
@@ -77,14 +79,36 @@ def test_status_reports_a_replica_that_is_down(stack: Stack) -> None:
     assert answer.returncode == 1
     assert "replica: The server does not answer" in answer.stdout
     assert "primary: No standby could take over" in answer.stdout
-    Supervisor(stack.folder).start_process("replica")
+    follow_remedy(stack, "replica: It does not stream")
     until(lambda: replicas(stack, "status").returncode == 0)
+
+
+def follow_remedy(stack: Stack, words: str) -> None:
+    """Run the first command of the concern that has these words, and see that it ends."""
+    with psycopg.connect(anywhere(stack), autocommit=True) as db:
+        until(lambda: any(words in says for says in concerns(db, "replicas")))
+        command = commands(db, "replicas", words)[0]
+        done = saferoute(*command.split()[1:], **stack.environment)
+        assert done.returncode == 0, done.stderr
+        until(lambda: not concerns(db, "replicas"))
+
+
+def test_a_replica_that_has_lost_its_wal_is_rebuilt_by_its_remedy(stack: Stack) -> None:
+    Supervisor(stack.folder).stop_process("replica")
+    with psycopg.connect(anywhere(stack), autocommit=True) as db:
+        lose_slot(db, "replica")
+    follow_remedy(stack, "replica: The WAL it lacks is gone")
 
 
 def test_the_api_uses_an_added_replica(stack: Stack) -> None:
     end_workers(stack)
     before = stack.processes()
-    assert "replica2 now replicates from the primary" in replicas(stack, "add").stdout
+    with ThreadPoolExecutor(1) as thread, psycopg.connect(anywhere(stack), autocommit=True) as db:
+        adding = thread.submit(replicas, stack, "add")
+        while not adding.done():
+            assert concerns(db, "replicas") == {}, "a replica that is being added is no concern"
+            time.sleep(0.05)
+    assert "replica2 now replicates from the primary" in adding.result().stdout
     assert roles(stack)["replica2"] == "green standby"
     address = status(stack)["replica2"]["address"]
     assert address in stack.setting("SAFEROUTE_DATABASE_HOSTS").split(",")

@@ -50,7 +50,7 @@ def summary() -> str:
 
 def _show(sets: list[dict[str, Any]]) -> None:
     """Print the health figures, with a column for each partitioned table, and then the problems."""
-    facts = [key for key in sets[0] if key not in ("parent", "problems")]
+    facts = [key for key in sets[0] if key not in ("parent", "problems", "findings")]
     console.show(
         [
             {"": key.replace("_", " "), **{row["parent"]: _brief(row[key]) for row in sets}}

@@ -1,8 +1,11 @@
 """The implementation of `saferoute replicas` for clusters that Patroni manages."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
+
+import psycopg
 
 from common.settings import environment_file, settings
 from common.system.paths import HOME
@@ -11,6 +14,7 @@ from ops.servers.identity import Identity
 from ops.servers.replica_status import ServerStatus
 from ops.servers.supervision import Supervisor
 from ops.servers.waiting import wait
+from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -49,7 +53,7 @@ def judge(found: list[ServerStatus]) -> None:
     known = {member.name: member for member in members}
     for seen in found:
         member = known.get(seen.name)
-        if member is not None and member.state not in _HEALTHY_STATES:
+        if member is not None and member.state not in _HEALTHY_STATES and not seen.is_changing:
             seen.add_problem(
                 f"Patroni reports this server as {member.state}. Start it with `saferoute "
                 f"replicas add {seen.name}`. If it still does not replicate, repeat that command "
@@ -179,7 +183,7 @@ def add(name: str, ask: Callable[[str], None]) -> str:
     member = next((each for each in patroni.members() if each.name == name), None)
     host = _supervisor(name)
     if host is not None and not host.process(_program(name)).runs:
-        with step(f"Starting {name}"):
+        with step(f"Starting {name}"), _changing(name):
             host.start_process(_program(name))
             wait(
                 lambda: _state(name) == "streaming",
@@ -195,7 +199,7 @@ def add(name: str, ask: Callable[[str], None]) -> str:
     if member.state in _HEALTHY_STATES:
         return f"{name} is {member.state}: there is nothing to do."
     ask(f"{name} is {member.state}. Delete its data and copy the primary to it?")
-    with step(f"Copying the primary to {name}"):
+    with step(f"Copying the primary to {name}"), _changing(name):
         patroni.reinitialize(member)
         wait(
             lambda: _state(name) == "streaming",
@@ -204,6 +208,15 @@ def add(name: str, ask: Callable[[str], None]) -> str:
             "that host.",
         )
     return f"{name} now replicates from the primary."
+
+
+@contextmanager
+def _changing(name: str) -> Iterator[None]:
+    with ExitStack() as change:
+        # A member must be able to start while there is no primary to tell.
+        with suppress(psycopg.OperationalError):
+            change.enter_context(upkeep.changing_replica(settings().owner_conninfo, name))
+        yield
 
 
 def _patroni() -> Patroni:

@@ -4,6 +4,7 @@ import re
 import shutil
 import time
 from collections.abc import Sequence
+from contextlib import ExitStack
 from functools import partial
 
 import psycopg
@@ -16,7 +17,7 @@ from ops.deployment.local.programs import supervisors_configuration
 from ops.servers import ports
 from ops.servers.nodes import Node
 from ops.servers.postgres import Server, run
-from ops.shared import logins
+from ops.shared import logins, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -68,8 +69,9 @@ def add(profile: Profile, port: int | None) -> str:
         profile, node = _extend(profile, port)
     if node == profile.primary:
         raise OperatorError(f"Port {port} belongs to the primary database. Choose another --port.")
-    profile.supervisor.update(supervisors_configuration(profile))
-    databases.start_standby(profile, node)
+    with upkeep.changing_replica(_admin(profile.primary), node.name):
+        profile.supervisor.update(supervisors_configuration(profile))
+        databases.start_standby(profile, node)
     startup.start_ours(profile)
     return node.name
 
@@ -131,9 +133,10 @@ def remove(profile: Profile, node: Node) -> None:
 
 def finish_removal(profile: Profile, name: str) -> None:
     """Stop and delete a replica that the settings no longer list. It is safe to repeat."""
-    startup.start_ours(profile)
-    profile.supervisor.update(supervisors_configuration(profile))
-    clear(profile, name)
+    with upkeep.changing_replica(_admin(profile.primary), name):
+        startup.start_ours(profile)
+        profile.supervisor.update(supervisors_configuration(profile))
+        clear(profile, name)
 
 
 def is_leftover(profile: Profile, name: str) -> bool:
@@ -230,9 +233,12 @@ def switch_over(profile: Profile, target: Node) -> float:
             raise
         # After this point, an interrupted switchover can only be completed, not undone.
         old.server.become_standby()
-    _promote(profile, target)
-    seconds = time.monotonic() - began
-    _repoint_standbys(profile, [*others, old])
+    with ExitStack() as changes:
+        for node in (*others, old):
+            changes.enter_context(upkeep.changing_replica(_admin(target), node.name))
+        _promote(profile, target)
+        seconds = time.monotonic() - began
+        _repoint_standbys(profile, [*others, old])
     return seconds
 
 

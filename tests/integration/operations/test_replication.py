@@ -1,6 +1,7 @@
 """Tests the replication status that an operator without superuser rights sees on both servers."""
 
 from collections.abc import Iterator
+from contextlib import nullcontext
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -40,15 +41,16 @@ class Pair:
         with self.connect(server) as connection:
             connection.execute(statement.encode())
 
-    def health(self, server: Server, view: str, max_lag_s: float = 30) -> dict[str, Any]:
+    def health(self, server: Server, view: str, max_lag_s: float = 0) -> dict[str, Any]:
         """Return the single row that an operator sees in a view."""
         with (
             self.connect(server, "operator") as connection,
             connection.cursor(row_factory=dict_row) as cursor,
+            connection.transaction(force_rollback=True) if max_lag_s else nullcontext(),
         ):
-            cursor.execute(
-                "select set_config('saferoute.max_replay_lag_s', %s::text, false)", [max_lag_s]
-            )
+            if max_lag_s:
+                change = "update ops.thresholds set amount = %s where name = 'replica_lag_red_s'"
+                cursor.execute(change, [max_lag_s])
             # Wait for a single row, because a connection that has just ended, such as the base
             # backup's, is still listed for a moment.
             until(lambda: cursor.execute(f"select * from ops.{view}".encode()).rowcount == 1)

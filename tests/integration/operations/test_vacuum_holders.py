@@ -82,8 +82,9 @@ def test_check_the_page_and_the_metric_name_an_old_snapshot(
         assert f"{name} (postgres, report, idle in transaction)" in text
         assert name in admin.execute("select json_agg(c)::text from ops.concerns() c").fetchone()[0]
         assert admin.execute("select tasks.vacuum_holders()").fetchone()[0][name] > 100_000
-        much_older = "select state from ops.vacuum_holders(p_transactions => 8000)"
-        assert admin.execute(much_older).fetchall() == [("red",)]
+        with admin.transaction(force_rollback=True):
+            admin.execute("update ops.thresholds set amount = 0 where name = 'vacuum_held_red_s'")
+            assert admin.execute("select state from ops.vacuum_holders()").fetchall() == [("red",)]
         assert vacuumed_size() > 0
         follow(admin, text)
         wait_for(lambda: not holders(admin), "the end of the session")

@@ -1,5 +1,5 @@
 -- Tests the state (green, yellow or red) and the advice that ops.partition_health gives in each situation.
-select plan(20);
+select plan(21);
 
 create function pg_temp.health(p_parent regclass default 'core.journey_points') returns text
 language sql as $$
@@ -26,7 +26,7 @@ select results_eq(
 
 update core.migrations set began_at = began_at - interval '3 days';
 select is(
-    pg_temp.health(), 'red: There has been no successful maintenance yet: schedule it daily.',
+    pg_temp.health(), 'red: There has been no successful maintenance yet. Run `saferoute partitions maintain`, and schedule it daily.',
     'the state is red if maintenance has never run three days after installation'
 );
 insert into core.maintenance_runs (parent, began_at, ended_at)
@@ -37,19 +37,22 @@ select
 from core.partition_sets as s;
 select is(pg_temp.health(), 'green', 'the state is green after a recent successful maintenance run');
 insert into core.maintenance_runs (parent, began_at) values ('core.journey_points', now() - interval '1 minute');
+select alike(pg_temp.health(), 'red:%did not come to its end%', 'a run whose command has died is red at once');
+do $$ begin perform pg_advisory_lock(hashtextextended('saferoute upkeep', 0)); end $$;
 select is(pg_temp.health(), 'green', 'the state stays green while a maintenance run is in progress');
 insert into core.maintenance_runs (parent, began_at, ended_at, problem)
 values ('core.journey_points', now() - interval '30 minutes', now(), 'the disk is full');
-select alike(pg_temp.health(), 'red: The last maintenance (%) failed: the disk is full.', 'a failed run is red');
+select alike(pg_temp.health(), 'red: The last maintenance (%) failed: the disk is full. %', 'a failed run is red');
 select is(pg_temp.health('core.crime_data'), 'green', 'failed maintenance of one partitioned table leaves the other table green');
 delete from core.maintenance_runs;
 insert into core.maintenance_runs (parent, began_at) values ('core.journey_points', now() - interval '7 hours');
 select alike(pg_temp.health(), 'red:%did not come to its end%', 'the state is red if a maintenance run began seven hours ago and never ended');
 delete from core.maintenance_runs;
 update core.migrations set began_at = now();
+do $$ begin perform pg_advisory_unlock_all(); end $$;
 
 call pg_temp.drop_days(6, 7);
-select is(pg_temp.health(), 'yellow: 5 of 7 periods ahead are there: maintenance is late.', 'the state is yellow with 5 of 7 future partitions, as after two days without maintenance');
+select is(pg_temp.health(), 'yellow: 5 of 7 periods ahead are there: maintenance is late. Run `saferoute partitions maintain`.', 'the state is yellow with 5 of 7 future partitions, as after two days without maintenance');
 call pg_temp.drop_days(5, 5);
 select alike(pg_temp.health(), 'yellow:%', 'the state is still yellow with 4 of 7 future partitions, as after three days without maintenance');
 call pg_temp.drop_days(4, 4);
@@ -112,7 +115,7 @@ set local role operator;
 select is(
     pg_temp.health(),
     'yellow: Many rows are in default leaves (2,000 or more), where every search of their period reads.'
-    || ' Run saferoute partitions regions fill. Quarantined points wait for their period (1). Run saferoute partitions maintain.',
+    || ' Run `saferoute partitions regions fill`. Quarantined points wait for their period (1). Run `saferoute partitions maintain`.',
     'operators are told about many rows in default partitions, and about points that wait for a partition'
 );
 select throws_ok('select from core.journey_points', '42501', null, 'operators cannot read the positions');

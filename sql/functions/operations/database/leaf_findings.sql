@@ -7,7 +7,6 @@ declare
     c_connections constant integer := current_setting('max_connections');
     c_locks_each constant integer := current_setting('max_locks_per_transaction');
     c_shown_commands constant integer := 3;
-    v_unfinished constant text := ops.unfinished_region_change();
     v_count record;
 begin
     select
@@ -35,12 +34,6 @@ begin
             'to %s, on the standbys first, and restart PostgreSQL',
             c_locks_each, v_count.relations, 64 * ceil(2 * v_count.relations / c_connections / 64)
         );
-        return next;
-    end if;
-
-    if v_unfinished is not null then
-        level := 'warning';
-        says := format('a split or merge has not come to its end. Unless it is still running, run `%s`', v_unfinished);
         return next;
     end if;
 

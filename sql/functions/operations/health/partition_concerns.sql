@@ -4,10 +4,10 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return query
-    select 'partitions', h.state, format('%s: %s', c.relname, p.sentence), null::text
+    select 'partitions', f.state, format('%s: %s', c.relname, f.says), f.remedy
     from ops.partition_health as h
     inner join pg_catalog.pg_class as c on h.parent = c.oid
-    cross join unnest(h.problems) as p (sentence);
+    cross join jsonb_to_recordset(h.findings) as f (state text, says text, remedy text);
 end
 $$;
 

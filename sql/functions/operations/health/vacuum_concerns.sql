@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return query
-    select 'vacuum', h.state, h.says, null::text from ops.vacuum_holders() as h;
+    select 'vacuum', h.state, h.problem, h.remedy from ops.vacuum_holders() as h;
 end
 $$;
 

@@ -31,6 +31,8 @@ begin
         union all
         select c.* from core.vacuum_concerns() as c where not p_only_urgent
         union all
+        select c.* from core.collation_concerns() as c where not p_only_urgent
+        union all
         select c.* from core.spending_concerns() as c where not p_only_urgent
         union all
         select c.* from core.city_concerns() as c where not p_only_urgent

@@ -1,6 +1,5 @@
-create or replace function ops.vacuum_holders(
-    p_duration interval default '15 minutes', p_transactions integer default 100000
-) returns table (holder text, transactions integer, since timestamptz, state text, says text)
+create or replace function ops.vacuum_holders(p_duration interval default null, p_transactions integer default null)
+returns table (holder text, transactions integer, since timestamptz, state text, says text, problem text, remedy text)
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
@@ -8,7 +7,8 @@ with sessions as (
     select a.*
     from pg_catalog.pg_stat_activity as a
     where
-        a.backend_type not in ('walsender', 'parallel worker') and a.pid <> pg_backend_pid()
+        a.backend_type <> 'parallel worker' and a.pid <> pg_backend_pid()
+        and a.pid not in (select b.pid from ops.standbys() as b)
         -- Vacuum ignores other vacuums, and the readers of other databases.
         and a.pid not in (select v.pid from pg_catalog.pg_stat_progress_vacuum as v)
         and (a.backend_xid is not null or (a.backend_xmin is not null and a.datname = current_database()))
@@ -41,6 +41,7 @@ holders (holder, details, own_id, snapshot_id, since, remedy) as (
         null as since,
         'Run `select says from ops.vacuum_holders()` on that standby. If it names nothing, replay is behind.' as remedy
     from pg_catalog.pg_stat_replication as r
+    inner join ops.standbys() as b on r.pid = b.pid
     left join pg_catalog.pg_replication_slots as s on r.pid = s.active_pid
     union all
     select
@@ -54,7 +55,8 @@ holders (holder, details, own_id, snapshot_id, since, remedy) as (
             '`select pg_drop_replication_slot(%L)` as a superuser.', s.slot_name
         ) as remedy
     from pg_catalog.pg_replication_slots as s
-    where not s.active or s.slot_type = 'logical'
+    -- A slot that has lost its WAL holds nothing back.
+    where (not s.active or s.slot_type = 'logical') and s.wal_status is distinct from 'lost'
 ),
 
 aged as (
@@ -72,20 +74,30 @@ select
     a.transactions,
     a.since,
     case
-        when a.duration >= 12 * p_duration or a.transactions / 12 >= p_transactions then 'red'
+        when a.duration >= core.threshold_time('vacuum_held_red_s') then 'red'
+        when a.transactions >= core.threshold('vacuum_held_red_transactions') then 'red'
         else 'yellow'
     end as state,
-    format(
-        'The %s%s has held back vacuum for %s%s transactions, which slows the checks of walks. %s',
-        a.holder, ' (' || a.details || ')', core.format_duration(a.duration) || ' and ', a.transactions, a.remedy
-    ) as says
+    p.problem || ' ' || a.remedy as says,
+    p.problem,
+    a.remedy
 from aged as a
-where a.duration >= p_duration or (a.transactions >= p_transactions and not a.is_bystander)
+cross join
+    lateral format(
+        'The %s%s has held back vacuum for %s%s transactions, which slows the checks of walks.',
+        a.holder, ' (' || a.details || ')', core.format_duration(a.duration) || ' and ', a.transactions
+    ) as p (problem)
+where
+    a.duration >= coalesce(p_duration, core.threshold_time('vacuum_held_yellow_s'))
+    or (
+        a.transactions >= coalesce(p_transactions, core.threshold('vacuum_held_yellow_transactions'))
+        and not a.is_bystander
+    )
 order by a.transactions desc, a.holder asc
 $$;
 
 comment on function ops.vacuum_holders(interval, integer) is
 'Names each transaction, prepared transaction, standby and replication slot that has kept vacuum from removing dead '
-'rows for p_duration or for p_transactions, with the remedy. At twelve times either limit, its state is red. '
+'rows for p_duration or for p_transactions, which default to ops.thresholds. "says" is the problem with its remedy. '
 'PostgreSQL records no time for standbys and slots.';
 grant execute on function ops.vacuum_holders(interval, integer) to operator, saferoute_tasks;

@@ -32,6 +32,7 @@ from (
         14, 'vacuum', 'vacuum', 'Vacuum', false, 'how-to/tune-the-servers',
         'no old transaction, standby or slot holds it back'
     ),
+    (14, 'collations', 'collations', 'Collations', false, 'how-to/tune-the-servers', 'none has changed its version'),
     (15, 'spending', 'spending', 'Spending', false, 'how-to/look-after-spending', 'no budget is nearly spent'),
     (16, 'incidents', 'incidents', 'Reported incidents', false, 'how-to/moderate-reports', 'none has waited long'),
     (
