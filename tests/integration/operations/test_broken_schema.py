@@ -96,11 +96,14 @@ def test_status_fails_for_stalled_workers_and_standbys(own_db: psycopg.Connectio
     own_db.execute("update core.self_test set started_at = now()")
     environment = owners_environment(own_db)
     assert saferoute_here("status", **environment).returncode == 0
-    own_db.execute("select pg_create_physical_replication_slot('stalled', true, true)")
+    own_db.execute("select pg_create_physical_replication_slot('stalled', true)")
     own_db.execute("select core.enqueue_task('alarm', 'deliver', '[]')")
     own_db.execute("update pgmq.q_alarm set vt = vt - interval '1 minute'")
     own_db.commit()
-    answer = saferoute_here("status", **environment)
+    try:
+        answer = saferoute_here("status", **environment)
+    finally:
+        own_db.execute("select pg_drop_replication_slot('stalled')")
     assert answer.returncode == 1
     assert "Nobody takes tasks from the queue alarm" in answer.stdout
     assert "stalled: It does not stream" in answer.stdout
