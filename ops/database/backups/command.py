@@ -7,6 +7,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
 
+import psycopg
 import typer
 
 from ops.database.backups import damage, future, notes, passphrase, pgbackrest, timelines
@@ -81,7 +82,7 @@ def backup(
         f"of {megabytes(made.database_bytes)}, {(made.ended - made.began).total_seconds():.0f} s."
     )
     if not due:
-        _verify_quietly(repository)
+        _verify_quietly(repository, made)
 
 
 @app.command("list")
@@ -132,7 +133,11 @@ def verify() -> None:
     repository = pgbackrest.open_repository()
     if mismatch := passphrase.mismatch(repository):
         raise OperatorError(mismatch)
-    found = damage.verify(repository, typer.echo)
+    try:
+        found = _verify(repository, typer.echo)
+    except OperatorError as error:
+        typer.echo(error, err=True)
+        raise typer.Exit(1) from error
     archive, listed = timelines.read(repository), repository.backups()
     if damaged := found.damaged | damage.lost(repository, listed):
         typer.echo(f"Damaged, and of no use for a restore: {', '.join(sorted(damaged))}.")
@@ -149,15 +154,42 @@ def verify() -> None:
         raise typer.Exit(1)
 
 
-def _verify_quietly(repository: Repository) -> None:
+def _verify(
+    repository: Repository, on_report: Callable[[str], object], replacement: Backup | None = None
+) -> damage.Verification:
+    """Verify the backups, and record the outcome at once. Raises OperatorError if it breaks off."""
+    try:
+        found = damage.verify(repository, on_report, replacement)
+    except (OperatorError, OSError) as error:
+        reason = str(error).rstrip(".")
+        notes.note_failed_verification(reason)
+        raise OperatorError(
+            f"The verification failed, so the backups may be useless ({reason}). Check the "
+            "backups' disk, and run `saferoute backup --full`."
+        ) from error
+    else:
+        notes.write(
+            verification_failure=None, verification_failing_since=None, verification_failed_at=None
+        )
+        return found
+    finally:
+        with suppress(psycopg.OperationalError):  # A verification needs no primary.
+            backup_health.record(repository)
+
+
+def _verify_quietly(repository: Repository, made: Backup | None) -> None:
     """Verify the backups, and speak only of new damage. The next `--due` then replaces them."""
-    if new := damage.verify(repository, lambda _: None).new:
+    is_replacement = made and made.kind == "full" and notes.has_verification_failed()
+    replacement = made if is_replacement else None
+    if replacement:
+        for name in damage.remove_unreadable_start(repository, replacement):
+            typer.echo(f"The oldest WAL file, {name}, was unreadable, and has been deleted.")
+    if new := _verify(repository, lambda _: None, replacement).new:
         typer.echo(
             f"Warning: The verification has found damage in {damage.listed(new)}. The platform "
             "makes a full backup within minutes. Check the backups' disk.",
             err=True,
         )
-        _examine(repository)
 
 
 def _is_newest_damaged(listed: list[Backup], archive: timelines.Archive) -> bool:
@@ -169,12 +201,9 @@ def _is_newest_damaged(listed: list[Backup], archive: timelines.Archive) -> bool
 def health(as_json: console.AsJson = False) -> None:
     """Show the health of the backups.
 
-    Each problem comes with advice. For monitoring, the exit code is 0 if no problem is rated red, 1
-    if one is, and 2 if the check itself failed. Red means that some point in time cannot be
-    restored, now or soon: there is no backup from the last two days, the backup folder is missing
-    or too full for the next full backup, the last backup failed, WAL is not being archived, some
-    WAL since the newest backup is missing, a backup is dated in the future, or the nightly
-    verification is overdue or has found damage that no full backup has made up for.
+    It records new readings, and shows what `ops.backup_findings` makes of them. Each problem comes
+    with advice. For monitoring, the exit code is 0 if no problem is rated red, 1 if one is, and 2
+    if the check itself failed. Red means that some point in time cannot be restored, now or soon.
     """
     found = backup_health.read(pgbackrest.open_repository())
     if as_json:
@@ -188,7 +217,7 @@ def health(as_json: console.AsJson = False) -> None:
 
 
 def catch_up(repository: Repository) -> Backup | None:
-    """Examine the backups, note the result for `ops.backups`, and make a backup if one is needed.
+    """Examine the backups, and make a backup or verify them if `ops.backups` asks for it.
 
     Do nothing on a standby's host, or while another backup runs.
     """
@@ -198,29 +227,18 @@ def catch_up(repository: Repository) -> Backup | None:
                 return None
     except OperatorError:
         return None
-    found = _examine(repository)
-    if not (found.needs_backup or found.needs_verification):
+    backup_health.record(repository)
+    notes.write(examined_at="now")
+    kind, needs_verification = notes.needed_backup(), notes.needs_verification()
+    if not (kind or needs_verification):
         return None
     try:
-        made = _attempt(repository) if found.needs_backup else None
-        if found.needs_verification or (made and made.kind == "full"):
-            _verify_quietly(repository)
+        made = _attempt(repository) if kind else None
+        if needs_verification or (made and made.kind == "full"):
+            _verify_quietly(repository, made)
         return made
     finally:
-        _examine(repository)
-
-
-def _examine(repository: Repository) -> backup_health.Health:
-    """Note the backups' problems, and return them."""
-    try:
-        found = backup_health.read(repository)
-    except (OperatorError, OSError) as error:
-        found = backup_health.Health({})
-        found.add_problem("red", f"The backups cannot be examined: {error}")
-    if found.newest:  # A restore takes the note back too, and an older release noted no timeline.
-        notes.write(ended_at=found.newest.ended, timeline=found.newest.timeline)
-    notes.write(examined_at="now", state=found.state, problems=" ".join(found.problems) or None)
-    return found
+        notes.write(examined_at="now")
 
 
 def _attempt(repository: Repository, *, full: bool = False, prepares: bool = False) -> Backup:
@@ -246,6 +264,7 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
         _run(repository, full=full)
         made = repository.backups()[-1]
         notes.write(ended_at=made.ended, timeline=made.timeline, failure=None)
+        backup_health.record(repository)
     # Its end is rounded up to a whole second. Wait for that, so that every later moment is covered.
     time.sleep(min(1, max(0, made.ended.timestamp() - time.time())))
     return made
@@ -257,7 +276,8 @@ def _run(repository: Repository, *, full: bool) -> None:
     future.protect(known)
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
-    is_in_doubt = _is_newest_damaged(known, archive) or backup_health.calls_for_full(archive)
+    is_damaged = _is_newest_damaged(known, archive) or archive.verification.new
+    is_in_doubt = is_damaged or notes.needed_backup() == "full"
     kind = "full" if full or ahead or is_due or is_in_doubt else "incr"
     may_expire = not notes.has_clock_leapt()
     if kind == "full" and known:

@@ -1,12 +1,13 @@
-"""Backup health: the age of the newest backup, the room for the next one, and WAL archiving."""
+"""Take the readings of the backups. The database judges them, in `ops.backup_findings`."""
 
 import shutil
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import psycopg
+from psycopg.types.json import Jsonb
 
 from common.settings import settings
 from ops.database.backups import damage, future, notes, passphrase, pgbackrest, timelines
@@ -14,211 +15,141 @@ from ops.database.backups.destination import Mirror
 from ops.database.backups.pgbackrest import Backup, Repository
 from ops.shared.errors import OperatorError
 
-_TOO_OLD = timedelta(days=2)
-"""The health check fails if the newest backup or verification is older than this. Both are made
-daily, so this allows for one missed night.
-"""
-_MIRROR_TOO_OLD = timedelta(minutes=30)
-"""The health check fails if the copy on the other machine is older than this. The copy is updated
-every minute, but transferring a full backup can take much longer.
-"""
-_PENDING_WAL_WARNING = 16
-"""Warn that archiving is falling behind if this many WAL files (256 MB) are waiting."""
-_ARCHIVER = """
+_PRIMARY = """
 select a.last_archived_time, substring(a.last_archived_wal from '^[0-9A-F]{24}$'),
-    a.last_failed_wal, a.last_failed_time,
-    coalesce(a.last_failed_time > coalesce(a.last_archived_time, '-infinity'), false),
     (select count(*) from pg_ls_archive_statusdir() where name like '%.ready'),
-    current_setting('archive_mode'),
     (select system_identifier from pg_control_system()),
     pg_walfile_name(pg_current_wal_lsn()),
     (select sum(pg_database_size(oid))::bigint from pg_database)
 from pg_stat_archiver as a
+"""
+_FINDINGS = """
+select state, concat_ws(' ', says, remedy) from ops.backup_findings
+order by core.severity(state) desc, place
 """
 _ASSUMED_COMPRESSION = 0.5
 """The size of a full backup as a share of the database's size, until there is one to measure."""
 _MARGIN = 1.2
 
 
-@dataclass
+@dataclass(frozen=True)
 class Health:
-    """The result of the health check: the values to display, and one sentence per problem."""
+    """The database's verdict: a state, one sentence for each problem, and the values to display."""
 
+    state: str
+    problems: list[str]
     facts: dict[str, Any]
-    problems: list[str] = field(default_factory=list)
-    state: str = "green"
-    newest: Backup | None = None
-    needs_backup: bool = False
-    """Whether a backup is called for now, and has a chance to succeed."""
-    needs_verification: bool = False
-
-    def add_problem(self, state: str, sentence: str) -> None:
-        """Record a problem whose severity `state` is "yellow" or "red". The overall state is the
-        worst severity recorded.
-        """
-        self.problems.append(sentence)
-        self.state = "red" if "red" in (self.state, state) else state
 
 
 def read(repository: Repository) -> Health:
-    """Check the backups in the repository and the primary's WAL archiving."""
+    """Record new readings, and return the verdict. Raises OperatorError if there can be none."""
+    facts = record(repository)
+    with psycopg.connect(settings().admin_conninfo) as connection:
+        try:
+            findings = connection.execute(_FINDINGS).fetchall()
+        except psycopg.errors.UndefinedTable:
+            raise OperatorError("The schema is old. Run `saferoute migrate`.") from None
+    state = findings[0][0] if findings else "green"
+    return Health(state, [sentence for _, sentence in findings], {"state": state, **facts})
+
+
+def record(repository: Repository) -> dict[str, Any]:
+    """Record the readings of the repository and of WAL archiving, and return values to display.
+
+    A repository that cannot be read is a reading too, and gives no values.
+    """
+    try:
+        readings, facts = _measure(repository)
+    except (OperatorError, OSError) as error:
+        readings, facts = {"faults": Jsonb({"unreadable": str(error).rstrip(".")})}, {}
+    notes.write(read_at="now", **readings)
+    return facts
+
+
+def _measure(repository: Repository) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the columns of `core.last_backup`, and the values to display."""
     # Ask the primary first, so that the listing has every segment that it calls archived.
     with psycopg.connect(settings().admin_conninfo) as connection:
-        (row,) = connection.execute(_ARCHIVER)
-    last_at, last_wal, failed_wal, failed_at, is_failing, waiting, mode, identifier, *rest = row
-    segment, size = rest
+        ((last_at, last_wal, waiting, identifier, segment, size),) = connection.execute(_PRIMARY)
     archive, timeline = timelines.read(repository), int(segment[:8], 16)
-    newest = archive.backups[-1] if archive.backups else None
-    now = datetime.now(UTC)
-    found = Health(
-        {
-            "state": "",
-            "backups": len(archive.backups),
-            "newest backup ended": newest and newest.ended,
-            "restorable from": archive.backups[0].ended if newest else None,
-            "verified": archive.verification.at,
-            "damaged files": len(archive.verification.damaged),
-            "WAL archived last": last_at,
-            "WAL files that wait": waiting,
-            "free bytes": free_bytes(repository),
-            "next full backup bytes": full_backup_bytes(archive.backups, size),
-        },
-        newest=newest,
+    faults = _unusable(repository, archive, identifier, timeline) or _faults(
+        archive, timeline, last_wal
     )
-    if missing := missing_folder(repository):
-        found.add_problem("red", missing)
-    elif newest is None and repository.backups():
-        found.add_problem("red", "Every backup is damaged or deleted. Run `saferoute backup`.")
-        found.needs_backup = repository.knows_database()
-    elif newest is None:
-        mount = (
-            f"If {repository.folder} should contain backups, check that it is mounted. Otherwise "
-            "run"
-        )
-        advice = mount if repository.folder else "Run"
-        found.add_problem("red", f"There is no backup. {advice} `saferoute backup`.")
-        # A repository that was never prepared may be the empty folder below a lost mount.
-        found.needs_backup = bool(repository.owners()) and repository.knows_database()
-    elif repository.owners()[-1].identifier != identifier % 2**64:
-        found.add_problem(
-            "red",
-            f"{repository.location} belongs to another database. If PostgreSQL was just upgraded, "
-            "run `saferoute backup`. Otherwise send this server's backups to an empty path.",
-        )
-    elif newest.timeline > timeline:
-        found.add_problem(
-            "red",
-            f"{repository.location} is also used by a server that was restored from it, so a "
-            "restore may bring back that server's data. Give each server a path of its own.",
-        )
-    else:
-        _check_newest(found, archive, timeline, last_wal)
-        _check_verification(found, archive)
-        _check_dates(found, archive.backups)
-    _check_room(found, repository)
-    if mismatch := passphrase.mismatch(repository):
-        found.add_problem("red", mismatch)
-    if mode != "on":
-        found.add_problem(
-            "red",
-            "The primary archives no WAL, so new changes are not backed up. Restart PostgreSQL to "
-            "turn archive_mode on.",
-        )
-    if is_failing:
-        found.add_problem(
-            "red",
-            f"WAL {failed_wal} could not be archived at {failed_at.astimezone(UTC):%H:%M:%S} UTC. "
-            "The backup destination may be full or unreachable. See PostgreSQL's log.",
-        )
-    elif waiting >= _PENDING_WAL_WARNING:
-        found.add_problem(
-            "yellow", f"{waiting} WAL files are not backed up yet. Check the backup destination."
-        )
-    found.needs_backup &= mode == "on" and not is_failing
+    if passphrase.mismatch(repository):
+        faults["passphrase"] = str(repository.config)
+    ends = [each.ended for each in archive.backups]
+    full_ends = [each.ended for each in archive.backups if each.kind == "full"]
+    readings: dict[str, Any] = {
+        "faults": Jsonb(faults),
+        "full_ended_at": max(full_ends, default=None),
+        "verified_at": archive.verification.at or min(ends, default=None),
+        "place": repository.location,
+        "free_bytes": free_bytes(repository),
+        "full_bytes": full_backup_bytes(archive.backups, size),
+        "waiting_wal_files": waiting,
+        "mirrored_at": None,
+    }
+    if ends:  # A restore takes these back too, and an older release noted no timeline.
+        readings |= {"ended_at": ends[-1], "timeline": archive.backups[-1].timeline}
+    facts = {
+        "backups": len(ends),
+        "newest backup ended": max(ends, default=None),
+        "restorable from": min(ends, default=None),
+        "verified": archive.verification.at,
+        "damaged files": len(archive.verification.damaged),
+        "WAL archived last": last_at,
+        "WAL files that wait": waiting,
+        "free bytes": readings["free_bytes"],
+        "next full backup bytes": readings["full_bytes"],
+    }
     if (mirror := Mirror(repository.config.parent)).is_set_up:
-        found.facts["copied to the other machine"] = copied = mirror.copied_at
-        if copied is None or now - copied > _MIRROR_TOO_OLD:
-            when = f"was {_ago(now - copied)}" if copied else "has not been made"
-            found.add_problem(
-                "red", f"The last copy to the other machine {when}. See logs/mirror.log."
-            )
-    found.facts["state"] = found.state
-    return found
+        facts["copied to the other machine"] = mirror.copied_at
+        readings["mirrored_at"] = mirror.copied_at or "-infinity"
+    return readings, facts
 
 
-def _check_newest(
-    found: Health, archive: timelines.Archive, timeline: int, last_wal: str | None
-) -> None:
-    """Check the newest backup, and that a restore reaches the primary's last archived segment."""
-    newest, now = archive.backups[-1], datetime.now(UTC)
-    if newest.is_damaged:
-        found.add_problem(
-            "red",
-            "The newest backup contains damaged pages. Look for checksum errors in PostgreSQL's "
-            "log, and check the database's disk.",
-        )
-    reasons = []
-    if now - newest.ended > _TOO_OLD:
-        reasons.append(f"The newest backup is {_days(now - newest.ended)} old")
-    if (failure := notes.failure()) and not future.among(archive.backups):
-        reasons.append(f"The last attempt to back up failed ({failure})")
-    try:
-        base, followed, _ = archive.way_to(max(now, newest.ended))
-        if followed != timeline:
-            reasons.append(
-                f"A restore would follow timeline {followed}, but the primary is on {timeline}"
-            )
-        elif gap := archive.gap(base, timeline, last_wal):
-            reasons.append(str(gap))
-    except OperatorError:
-        reasons.append("No backup leads to the primary's present data")
-    for reason in reasons:
-        found.add_problem("red", f"{reason}. Run `saferoute backup`.")
-    # A new primary does not archive what the old one had left waiting. Damaged pages would be in
-    # the next backup too, so they are no reason to repeat it.
-    is_mendable = bool(reasons) and (not newest.is_damaged or now - newest.ended > _TOO_OLD)
-    found.needs_backup = is_mendable or newest.timeline < timeline
-
-
-def is_unread(archive: timelines.Archive) -> bool:
-    """Return whether the nightly verification is overdue, or is dated in the future."""
+def _unusable(
+    repository: Repository, archive: timelines.Archive, identifier: int, timeline: int
+) -> dict[str, str]:
+    """Return the fault that leaves this database without any backup of its own, if there is one."""
+    if missing_folder(repository):
+        return {"missing_folder": repository.location}
+    owners = repository.owners()
+    is_ours = bool(owners) and owners[-1].identifier == identifier % 2**64
+    if not archive.backups and not repository.backups():
+        return {"no_backup" if is_ours else "unprepared": repository.location}
+    if not is_ours:
+        return {"other_database": repository.location}
     if not archive.backups:
-        return False
-    age = datetime.now(UTC) - (archive.verification.at or archive.backups[0].ended)
-    return not -future.SKEW <= age <= _TOO_OLD
+        return {"all_damaged": repository.location}
+    return {"shared": repository.location} if archive.backups[-1].timeline > timeline else {}
 
 
-def calls_for_full(archive: timelines.Archive) -> bool:
-    """Return whether the files that the next backup would build on cannot be trusted.
-
-    An overdue verification asks for one full backup a day, or a lasting cause would fill the disk.
-    """
-    yesterday = datetime.now(UTC) - timedelta(days=1)
-    has_new_full = any(each.kind == "full" and each.ended > yesterday for each in archive.backups)
-    return bool(archive.verification.new) or (is_unread(archive) and not has_new_full)
-
-
-def _check_verification(found: Health, archive: timelines.Archive) -> None:
-    if new := archive.verification.new:
-        found.add_problem(
-            "red",
-            f"The verification has found damage in {damage.listed(new)}. Check the backups' disk, "
-            "and run `saferoute backup --full`.",
-        )
-    # `_check_dates` has the advice for backups from the future.
-    found.needs_verification = is_unread(archive) and not future.among(archive.backups)
-    if found.needs_verification:
-        found.add_problem(
-            "red", "The nightly verification of the backups is overdue. Run `saferoute backup`."
-        )
-    found.needs_backup |= calls_for_full(archive)
+def _faults(archive: timelines.Archive, timeline: int, last_wal: str | None) -> dict[str, str]:
+    """Return the faults of backups that belong to this database, each with its detail."""
+    faults = {}
+    if archive.backups[-1].is_damaged:
+        faults["damaged_pages"] = archive.backups[-1].label
+    if gap := _gap(archive, timeline, last_wal):
+        faults["gap"] = gap
+    if archive.verification.new:
+        faults["new_damage"] = damage.listed(archive.verification.new)
+    if ahead := future.among(archive.backups):
+        kind = "future" if future.are_dispensable(archive.backups) else "all_future"
+        faults[kind] = ahead[-1].label
+    return faults
 
 
-def _check_dates(found: Health, backups: Sequence[Backup]) -> None:
-    if ahead := future.among(backups):
-        text = f"The backup {ahead[-1].label} is dated in the future. {future.advice(backups)}."
-        found.add_problem("red", text)
-        found.needs_backup, found.needs_verification = future.are_dispensable(backups), False
+def _gap(archive: timelines.Archive, timeline: int, last_wal: str | None) -> str | None:
+    """Say why a restore would not reach the primary's last archived segment, if it would not."""
+    try:
+        base, followed, _ = archive.way_to(max(datetime.now(UTC), archive.backups[-1].ended))
+    except OperatorError:
+        return "No backup leads to the primary's present data"
+    if followed != timeline:
+        return f"A restore would follow timeline {followed}, but the primary is on {timeline}"
+    gap = archive.gap(base, timeline, last_wal)
+    return str(gap) if gap else None
 
 
 def missing_folder(repository: Repository) -> str | None:
@@ -240,22 +171,6 @@ def full_backup_bytes(backups: Sequence[Backup], database_bytes: int) -> int:
     return int(database_bytes * (shares[-1] if shares else _ASSUMED_COMPRESSION) * _MARGIN)
 
 
-def _check_room(found: Health, repository: Repository) -> None:
-    """Report a disk without room for two more full backups.
-
-    pgBackRest deletes old backups only after a new one is complete, so their space does not count.
-    """
-    free, needed = found.facts["free bytes"], found.facts["next full backup bytes"]
-    if free is None or free >= 2 * needed:
-        return
-    verdict = "will not fit" if free < needed else "fits, but a second one would not"
-    found.add_problem(
-        "red" if free < needed else "yellow",
-        f"{repository.location} has {megabytes(free)} free. The next full backup needs about "
-        f"{megabytes(needed)} and {verdict}. Make room, or lower SAFEROUTE_BACKUP_DAYS.",
-    )
-
-
 def megabytes(size: int) -> str:
     """Format a number of bytes."""
     return f"{size / 1e6:,.1f} MB"
@@ -267,13 +182,9 @@ def summary() -> str:
         found = read(pgbackrest.open_repository())
     except OperatorError as error:
         return f"Backups: red, {error} (saferoute backup health)"
-    newest = found.facts["newest backup ended"]
+    newest = found.facts.get("newest backup ended")
     age = f", the newest {_ago(datetime.now(UTC) - newest)}" if newest else ""
     return f"Backups: {found.state}{age} (saferoute backup health)"
-
-
-def _days(age: timedelta) -> str:
-    return f"{age.total_seconds() / 86400:.1f} days"
 
 
 def _ago(age: timedelta) -> str:

@@ -15,9 +15,28 @@ def write(**columns: object) -> None:
     _ask(sql.SQL("update core.last_backup set {} returning true").format(sql.SQL(", ").join(pairs)))
 
 
-def failure() -> str | None:
-    """Return why the last attempt to back up has failed, if it has."""
-    return str(_ask(sql.SQL("select failure from core.last_backup")) or "") or None
+def note_failed_verification(reason: str) -> None:
+    """Record that a verification broke off, which makes the backups red."""
+    statement = sql.SQL(
+        "update core.last_backup set verification_failure = {}, verification_failed_at = now(), "
+        "verification_failing_since = coalesce(verification_failing_since, now()) returning true"
+    )
+    _ask(statement.format(reason))
+
+
+def has_verification_failed() -> bool:
+    """Return whether the last verification broke off."""
+    return bool(_ask(sql.SQL("select verification_failure is not null from core.last_backup")))
+
+
+def needed_backup() -> str | None:
+    """Return the kind of backup that the last readings call for: "full", "any" or None."""
+    return str(_ask(sql.SQL("select needed_backup from ops.backups")) or "") or None
+
+
+def needs_verification() -> bool:
+    """Return whether the last readings call for a verification."""
+    return bool(_ask(sql.SQL("select needs_verification from ops.backups")))
 
 
 def is_due() -> bool:

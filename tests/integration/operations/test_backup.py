@@ -232,8 +232,8 @@ def test_health_says_that_the_next_backup_does_not_fit(archived: Archived) -> No
     finally:
         subprocess.run(["umount", folder], check=True)
     assert found.facts["free bytes"] == 2**20
-    assert f"{folder} has 1.0 MB free" in found.problems[1]
-    assert "will not fit" in found.problems[1]
+    assert f"{folder} has 1.0 MB free" in found.problems[-1]
+    assert "will not fit" in found.problems[-1]
 
 
 def test_a_full_backup_that_cannot_fit_is_not_begun(archived: Archived, monkeypatch) -> None:

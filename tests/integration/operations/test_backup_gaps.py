@@ -15,7 +15,6 @@ import pytest
 from common.settings import settings
 from ops.database.backups import beside, recovery
 from ops.database.backups import command as backup
-from ops.deployment.checklist import backups as checklist
 from ops.shared.errors import OperatorError
 from tests.support.archived import Archived, archiving_primary
 from tests.support.command import saferoute, saferoute_here
@@ -77,11 +76,9 @@ def restored(archived: Archived, run, *tables: str) -> tuple[list[str], str]:
 
 
 def seen_by_a_cluster(archived: Archived) -> tuple[str, str]:
-    """Return the verdict of `check` on a host that cannot read the repository."""
-    values = settings().model_copy(update={"patroni_port": 8008, "backup_config": None})
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(checklist, "connect", partial(psycopg.connect, archived.conninfo))
-        return [*checklist.backups(values)][-1]
+    """Return the verdict for a host that cannot read the repository."""
+    with psycopg.connect(archived.conninfo) as db:
+        return db.execute("select state, says from ops.backups").fetchone()
 
 
 def test_a_gap_before_a_promotion_is_named_everywhere(archived: Archived, run) -> None:
@@ -105,7 +102,7 @@ def test_a_gap_before_a_promotion_is_named_everywhere(archived: Archived, run) -
     assert run("backup", "--due").stdout == ""
     assert [run("backup", word).returncode for word in ("health", "verify")] == [0, 0]
     assert ", except between " in run("backup", "list").stdout
-    assert seen_by_a_cluster(archived)[0] == "ok"
+    assert seen_by_a_cluster(archived)[0] == "green"
 
 
 def damage(archived: Archived, pattern: str, share: float = 0.5) -> bytes:
@@ -210,7 +207,7 @@ def test_the_backup_after_a_promotion_is_repeated_until_it_succeeds(archived, mo
     folder.chmod(0o500)
     assert a_minute_later() == before
     level, text = seen_by_a_cluster(archived)
-    assert (level, "The last attempt to back up failed" in text) == ("problem", True)
+    assert (level, "The last attempt to back up failed" in text) == ("red", True)
     folder.chmod(0o750)
     assert a_minute_later() == before + 1
     with psycopg.connect(archived.conninfo) as db:

@@ -46,6 +46,8 @@ CHANGED = {
     "core.crime_candidates": {"stood_line"},
     # The rows of one incident now count once in every file.
     "core.crime_files": {"merges_repeats"},
+    # The database now judges the backups itself.
+    "core.last_backup": {"state", "problems"},
 }
 RENAMED = {"core.held_contacts": "core.alert_recipients"}
 TABLES = """

@@ -4,7 +4,11 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return query
-    select 'backups', b.state, b.says, null::text from ops.backups as b;
+    select 'backups', f.state, f.says, f.remedy from ops.backup_findings as f;
+    if not found then
+        return query
+        select 'backups', b.state, b.says, null::text from ops.backups as b;
+    end if;
 end
 $$;
 
