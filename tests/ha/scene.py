@@ -20,6 +20,7 @@ from ops.deployment.ha.inventory import (
 )
 from ops.servers.identity import NOBODY
 from tests.ha.checker import Figures, figures, report, violations
+from tests.ha.concerns import new_concerns
 from tests.ha.faults import Faults, ask
 from tests.ha.history import Call, History
 from tests.ha.ledger import ledger_of
@@ -56,10 +57,14 @@ class Measured:
     whole_s: float
     """Seconds from the end of the fault until the cluster has fully recovered."""
     figures: Figures
+    concerns: set[str]
 
     def __str__(self) -> str:
         told = ", ".join(f"{kind} {seconds:.1f}" for kind, seconds in self.outages.items())
-        return f"{self.name}: no yes for {told} s; whole after {self.whole_s:.0f} s; {self.figures}"
+        return (
+            f"{self.name}: no yes for {told} s; whole after {self.whole_s:.0f} s; {self.figures}; "
+            f"concerns: {', '.join(sorted(self.concerns)) or 'none'}"
+        )
 
 
 @dataclass
@@ -122,7 +127,7 @@ class Scene:
         with self.primary() as db:
             db.execute(_END_ALERTS)
             earlier = {key for (key,) in db.execute("select alert_id::text from core.alerts")}
-        with Workload(plan, folder) as workload:
+        with Workload(plan, folder) as workload, new_concerns(self.conninfo()) as concerns:
             workload.wait_for_calls(time.monotonic())
             load = Load(self, workload, time.monotonic())
             try:
@@ -132,9 +137,9 @@ class Scene:
                 with contextlib.suppress(AssertionError):
                     self.wait_until_whole()
                 raise
-            self._judge(name, load, earlier)
+            self._judge(name, load, earlier, concerns)
 
-    def _judge(self, name: str, load: "Load", earlier: set[str]) -> None:
+    def _judge(self, name: str, load: "Load", earlier: set[str], concerns: set[str]) -> None:
         undone = time.monotonic()
         self.wait_until_whole()
         whole_s = time.monotonic() - undone
@@ -148,7 +153,7 @@ class Scene:
         history = load.history()
         until = max(call.ended or 0 for call in history.calls)
         outages = {kind: history.outage(kind, load.struck, until) for kind in KINDS}
-        self.measured.append(Measured(name, outages, whole_s, figures(history, ledger)))
+        self.measured.append(Measured(name, outages, whole_s, figures(history, ledger), concerns))
         found = [each for each in violations(history, ledger) if each.rule != load.waived]
         assert not found, f"{name}\n{report(found)}"
 

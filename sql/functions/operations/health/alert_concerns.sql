@@ -10,9 +10,13 @@ begin
             'Messages about %s were given up: %s.',
             case when g.is_open then 'alerts that go on' else 'alerts that are over, or about drills,' end, count(*)
         ),
-        'List them with `saferoute alerts dead-letters`, and send them again with `saferoute alerts replay`.'
+        'See why with `saferoute alerts dead-letters`. ' || case
+            when g.is_open then 'Once that is mended, run `saferoute alerts replay --all --yes`.'
+            else 'Mend the cause, if it is ours.'
+        end
     from ops.dead_letters as d
     cross join lateral (select d.alert_state in ('active', 'acknowledged') and not d.is_drill) as g (is_open)
+    where g.is_open or d.last_due_at > now() - (select core.threshold_time('dead_letter_yellow_s'))
     group by g.is_open
     union all
     select
@@ -68,7 +72,8 @@ begin
             'Open alerts that no contact has answered: %s, the first for %s.',
             count(*), core.format_duration(now() - min(a.raised_at))
         ),
-        'Run `saferoute alerts list`, and check that their messages were delivered.'
+        'Run `saferoute alerts list`, and check that their messages were delivered. '
+        'If you know that a walker is safe, run `saferoute alerts resolve ALERT_ID`.'
     from core.alerts as a
     where coalesce(a.ended_at, 'infinity') = 'infinity' and a.state = 'active' and not a.is_drill
     having count(*) > 0;

@@ -34,7 +34,10 @@ begin
                 c.name, to_char(d.until at time zone c.time_zone - interval '1 s', 'YYYY-MM-DD')
             )
         end,
-        format('Run `saferoute import crime FILE --city %s`.', quote_literal(c.name))
+        format(
+            'Run `saferoute import crime FILE --city %s`.',
+            '''' || replace(c.name, '''', '''\''''') || ''''  -- quoted for a shell
+        )
     from core.cities as c
     cross join lateral upper(core.city_data_period(c.city_id)) as d (until)
     where core.crime_data_age(c.city_id, d.until) is distinct from 'recent';

@@ -12,6 +12,7 @@ grant select on ops.thresholds to saferoute_api, saferoute_tasks;
 
 insert into ops.thresholds (name, amount, meaning) values
 ('delivery_red_s', 15, 'A message about an alert that is due for longer is red.'),
+('dead_letter_yellow_s', 86400, 'A message that was given up is yellow for this long, once its alert is over.'),
 ('unreached_red_s', 30, 'An alert whose messages have reached no contact for longer is red.'),
 ('unanswered_red_s', 300, 'An alert that no contact has answered for longer is red. Until then it is yellow.'),
 ('overdue_receipts_red_alerts', 3, 'It is red if this many unanswered alerts have no receipt of an SMS.'),
