@@ -28,12 +28,11 @@ def links_around(
     # Reaching the border from both ends must cost more than the walk, which needs a margin of over
     # half its length. A walk may also leave a circle on its far side, as in core.first_slack.
     margin = (200 + 0.7 * distance) * 1.6**attempt + min(depth, 2 * distance)
-    strip = np.flatnonzero((network.x >= x.min() - margin) & (network.x <= x.max() + margin))
-    north = network.y[strip]
-    box = strip[(north >= y.min() - margin) & (north <= y.max() + margin)]
+    box = network.eastwards.within(
+        x.min() - margin, y.min() - margin, x.max() + margin, y.max() + margin
+    )
     squares = (network.x[box] - x[:, None]) ** 2 + (network.y[box] - y[:, None]) ** 2
-    found: Numbers = box[squares.min(axis=0) <= margin**2]
-    return found
+    return np.sort(box[squares.min(axis=0) <= margin**2])
 
 
 class Area:
@@ -44,14 +43,11 @@ class Area:
         self.links = links
         self._network = network
         ends = np.concatenate([network.source[links], network.target[links]])
-        degree = np.bincount(ends)
-        self._nodes = np.flatnonzero(degree > 0)
+        self._nodes, own_ends, degree = np.unique(ends, return_inverse=True, return_counts=True)
         self._outside = len(self._nodes)
-        is_inner = degree[self._nodes] == network.degree[self._nodes]
-        # Only the entries of the area's own nodes are ever read.
-        self._merged = np.empty(len(network.degree), np.int64)
-        self._merged[self._nodes] = np.where(is_inner, np.arange(self._outside), self._outside)
-        source, target = self._merged[ends].reshape(2, -1)
+        is_inner = degree == network.degree[self._nodes]
+        self._merged = np.where(is_inner, np.arange(self._outside), self._outside)
+        source, target = self._merged[own_ends].reshape(2, -1)
         forth, back = arcs(network.direction[links])
         tails = np.concatenate([source[forth], target[back]])
         self._heads = np.concatenate([target[forth], source[back]])
@@ -97,4 +93,4 @@ class Area:
         return Path(cost, numbers.tolist(), int(self._nodes[first]), int(self._nodes[last]))
 
     def _own(self, nodes: list[tuple[int, int]]) -> list[tuple[int, int]]:
-        return [(int(self._merged[node]), cost) for node, cost in nodes]
+        return [(int(self._merged[self._nodes.searchsorted(node)]), cost) for node, cost in nodes]

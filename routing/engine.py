@@ -289,10 +289,10 @@ def _search_area(
 
 def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip | None:
     """Translate a request to link indexes. Return None if it names an unknown edge."""
-    # core.engine_question explains the edge 0.
-    avoided = [*filter(None, asked["avoided"]), *(asked.get("kept_away") or ())]
+    # core.engine_question explains the 0.
+    avoided = frozenset(filter(None, asked["avoided"]))
     near = asked.get("near_pieces") or ()
-    edges = asked["edge_ids"] + avoided + [piece["edge_id"] for piece in near]
+    edges = asked["edge_ids"] + [piece["edge_id"] for piece in near]
     known = network.links.edge_id
     links = {edge: bisect_left(known, edge, hi=len(known) - 1) for edge in edges}
     if any(known[link] != edge for edge, link in links.items()):
@@ -304,7 +304,9 @@ def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip |
         for piece in near
     }
     circles = [Circle.parse(each) for each in asked.get("entered_circles") or ()]
-    restrictions = Restrictions(frozenset([links[edge] for edge in avoided]), surcharges, circles)
+    restrictions = Restrictions(
+        avoided, frozenset(asked.get("kept_away") or ()), surcharges, circles
+    )
     closed = network.closures.during(asked["month"], asked["minutes"])
     stops = list(zip([links[edge] for edge in asked["edge_ids"]], asked["fractions"], strict=True))
     when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]

@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from common.graphs.hierarchy import NEVER, Hierarchy, Numbers
 from routing.closures import Closed, Closures
+from routing.street_keys import StreetKeys
 
 Floats = NDArray[np.float64]
 _ALL = slice(None)
@@ -61,6 +62,21 @@ class Links:
     of_arc: Sequence[int]
 
 
+@dataclass(frozen=True, slots=True)
+class Eastwards:
+    """A network's links from west to east, so that those in a box are found without reading all."""
+
+    links: Numbers
+    x: NDArray[np.float32]
+    y: NDArray[np.float32]
+
+    def within(self, west: float, south: float, east: float, north: float) -> Numbers:
+        """Return the links whose source lies in a box, in no particular order."""
+        # With bounds of another type, NumPy would convert all of `x`.
+        strip = slice(*self.x.searchsorted(np.array([west, east], np.float32)))
+        return self.links[strip][(self.y[strip] >= south) & (self.y[strip] <= north)]
+
+
 @dataclass(frozen=True)
 class Network:
     """The road links of a city, sorted by edge id. Nodes are numbered from 0."""
@@ -107,6 +123,7 @@ class Network:
     """Whether a step-free walk must not use the link."""
     is_difficult: NDArray[np.bool_]
     """Whether the link costs a step-free walk more."""
+    street_keys: StreetKeys
     hours: dict[int, Hour]
     closures: Closures
     hierarchy: Hierarchy
@@ -119,6 +136,7 @@ class Network:
     forth: int = field(init=False)
     """The number of forward arcs."""
     links: Links = field(init=False)
+    eastwards: Eastwards = field(init=False)
 
     def __post_init__(self) -> None:
         """Number the directed arcs, and create the `links` views of the columns."""
@@ -128,6 +146,8 @@ class Network:
         columns = self.edge_ids, self.source, self.target, self.direction, self.length_m
         links = Links(*(column.data for column in (*columns, self.arc_link)))
         object.__setattr__(self, "links", links)
+        order = np.argsort(self.x)
+        object.__setattr__(self, "eastwards", Eastwards(order, self.x[order], self.y[order]))
 
     def can_stand_in_for(self, version: str) -> bool:
         """Return whether `version` has the same streets, and this network has some risk too.

@@ -12,6 +12,7 @@ from common.node_order import computing
 from routing.closures import Closures, Schedule
 from routing.cost_sets import Key
 from routing.network import Hour, Network, arcs
+from routing.street_keys import StreetKeys
 
 _PAGE = 20_000
 """Links are read in pages of this size, because a Python object for each row would be slow."""
@@ -82,6 +83,7 @@ def read(
         [[difficult]] = connection.execute("select routing.difficult_edges(%s)", [city_id])
         [[is_proven]] = connection.execute("select routing.is_risk_proven(%s)", [city_id])
         timed = connection.execute("select * from routing.timed_lamps(%s)", [city_id]).fetchall()
+        [[keyed]] = connection.execute("select routing.keyed_edges(%s)", [city_id], binary=True)
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
         return None
@@ -123,6 +125,7 @@ def read(
         is_threshold=np.isin(links["edge_id"], thresholds),
         is_step_barrier=np.isin(links["edge_id"], barriers),
         is_difficult=np.isin(links["edge_id"], difficult),
+        street_keys=_street_keys(links["edge_id"], keyed),
         hours={
             hour: Hour(np.array(every), np.array(street), mean, is_proven)
             for hour, every, street, mean in hours
@@ -142,6 +145,12 @@ def read(
         if earlier and _has_same_arcs(earlier, source, target, links["direction"])
         else _hierarchy(links["direction"], source, target, node_at, stored),
     )
+
+
+def _street_keys(edge_ids: Numbers, keyed: bytes) -> StreetKeys:
+    keys, edges = np.frombuffer(keyed, ">i8").astype(np.int64).reshape(-1, 2).T
+    is_link = np.isin(edges, edge_ids)
+    return StreetKeys(keys[is_link], edge_ids.searchsorted(edges[is_link]))
 
 
 def _has_same_arcs(network: Network, source: Numbers, target: Numbers, direction: Numbers) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Self
 
 import numpy as np
+from numpy.typing import NDArray
 
 from common.graphs.hierarchy import Numbers
 from routing.network import Floats, Network
@@ -45,7 +46,9 @@ class Restrictions:
     """The links that a walk must not pass, and the pieces that cost more."""
 
     avoided: frozenset[int] = frozenset()
-    """A walk may still begin or end on these links."""
+    """The core.avoided_keys. A walk may still begin or end on a link that has one."""
+    kept_away: frozenset[int] = frozenset()
+    """The ids of the edges that lead into a barred circle."""
     surcharges: dict[Piece, float] = field(default_factory=dict)
     """The `surcharge_m` of each core.near_piece, which is infinite if the piece is barred."""
     circles: Sequence[Circle] = ()
@@ -53,7 +56,7 @@ class Restrictions:
 
     def __bool__(self) -> bool:
         """Return whether anything is restricted."""
-        return bool(self.avoided or self.surcharges)
+        return bool(self.avoided or self.kept_away or self.surcharges)
 
     def surcharge(self, piece: Piece) -> float:
         """Return the extra metres of a piece in `surcharges`, in either direction."""
@@ -66,11 +69,11 @@ class Restrictions:
 
     def affect(self, network: Network, walk: list[Piece]) -> bool:
         """Return whether the walk may use anything that is barred or costs more."""
-        passed = [link for link, _, _ in walk[1:-1]]
+        passed = np.array([link for link, _, _ in walk[1:-1]], int)
         return (
-            not self.avoided.isdisjoint(passed)
+            bool(self._are_barred(network, passed).any())
             or (bool(self.surcharges) and any(map(self.surcharge, walk)))
-            or any(each.surcharges(network, np.array(passed, int)).any() for each in self.circles)
+            or any(each.surcharges(network, passed).any() for each in self.circles)
         )
 
     def extra_metres(self, network: Network, links: Numbers) -> Floats:
@@ -79,12 +82,18 @@ class Restrictions:
         for circle in self.circles:
             metres += circle.surcharges(network, links)
         given = {piece[0]: each for piece, each in self.surcharges.items() if piece[1:] == (0, 1)}
-        given |= dict.fromkeys(self.avoided, np.inf)
         restricted = np.fromiter(given, np.int64)
         places = np.minimum(links.searchsorted(restricted), len(links) - 1)
         is_there = links[places] == restricted
         metres[places[is_there]] = np.fromiter(given.values(), np.float64)[is_there]
+        metres[self._are_barred(network, links)] = np.inf
         return metres.round()
+
+    def _are_barred(self, network: Network, links: Numbers) -> NDArray[np.bool_]:
+        are_barred = network.street_keys.have_any(links, self.avoided)
+        if self.kept_away:
+            are_barred |= np.isin(network.edge_ids[links], list(self.kept_away))
+        return are_barred
 
 
 UNRESTRICTED = Restrictions()

@@ -9,9 +9,10 @@ set jit = 'off'
 as $$
 begin
     return array(
-        select l.edge_id
+        select distinct l.edge_id
         from unnest(p_circles) as c (area)
-        inner join core.road_links as l on l.bounds && core.box_around(c.area)
+        cross join lateral core.rim_boxes(c.area) as r (bounds)
+        inner join core.road_links as l on l.bounds && r.bounds
         where l.city_id + 0 = any(p_city_ids) and case
             when l.source_at <@ c.area then not l.target_at <@ c.area
             when l.target_at <@ c.area then true

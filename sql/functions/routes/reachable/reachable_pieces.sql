@@ -15,7 +15,11 @@ declare
     v_bounds constant box := box(v_at + point(v_reach_m, v_reach_m), v_at - point(v_reach_m, v_reach_m));
     v_estate constant integer := (select coalesce(l.estate, 0) from core.road_links as l where l.edge_id = p_edge_id);
     v_barred constant bigint[] := core.edges_into(array[p_city.city_id], p_city.utm_srid, p_circles)
-        || case when p_needs.is_step_free then core.step_barriers(p_city.city_id) end;
+        || case when p_needs.is_step_free then array(
+            select e.edge_id from core.road_edges as e
+            where e.edge_id = any(array(select l.edge_id from core.road_links as l where l.bounds && v_bounds))
+                and core.is_step_barrier(e)
+        ) end;
     v_free constant record := core.free_stretch(p_edge_id, p_fraction, p_city.utm_srid, p_circles);
     -- Vertex -1 is the start. Include the arcs along the start's own link even if that link is risky, because the
     -- walker is already on it.
