@@ -23,9 +23,7 @@ begin
     return (
         with
         literal as materialized (
-            select n.city_id, n.name, n.number
-            from core.named_streets as n
-            where n.words @@ v_query and (v_city_id is null or n.city_id = v_city_id)
+            select n.city_id, n.name, n.number from core.first_streets(v_query, v_city_id, p_near) as n
         ),
 
         matches as (
@@ -33,7 +31,7 @@ begin
             union all
             -- Add matches with a corrected spelling only if no street matches as typed.
             select (r.entry).city_id, (r.entry).name, (r.entry).street_number, round(r.score::numeric, 1)
-            from core.ranked_entries(
+            from core.found_entries(
                 p_query, core.any_word('{#street}') && core.any_word(array[coalesce('%' || v_city_id, '#street')]),
                 st_x(p_near), st_y(p_near)
             ) as r

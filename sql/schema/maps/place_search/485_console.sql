@@ -13,6 +13,8 @@ comment on column core.named_streets.number is 'A number that distinguishes stre
 comment on column core.named_streets.words is 'The words of the name, normalised for searching by core.plain_words.';
 comment on column core.named_streets.place is 'A point on the street, near its middle.';
 create index if not exists named_streets_words on core.named_streets using gin (words);
+create index if not exists named_streets_place on core.named_streets using gist ((place::geography));
+create index if not exists named_streets_length on core.named_streets (length_m);
 grant select on core.named_streets to saferoute_api;
 
 grant usage on schema api to web_operator;

@@ -1,5 +1,5 @@
 -- Tests the search for a street by parts of its name.
-select plan(15);
+select plan(17);
 
 select tests.add_streets();
 select tests.add_street(20, 'Avenida de São João', 0, 1000, 300, 1000);
@@ -41,3 +41,17 @@ select throws_ok($$select api.search_streets('x', lon => 200, lat => 0)$$, 'SR01
 select is(
     (select json_agg(c -> 'name')::text from json_array_elements(api.cities()) as c), '["Gridton"]', 'api.cities lists the city'
 );
+
+-- These streets lie 4 m apart from west to east, and the eastern ones are longer.
+insert into core.named_streets (city_id, name, number, words, place, bounds, length_m)
+select
+    c.city_id,
+    'Mews ' || m.n as name,
+    0 as number,
+    'mews' as words,
+    tests.town_point(4 * m.n, 0) as place,
+    st_expand(tests.town_point(4 * m.n, 0), 0.001) as bounds,
+    m.n as length_m
+from core.cities as c, generate_series(1, 400) as m (n);
+select is((pg_temp.found('mew', 1401))[:2], '{Mews 350,Mews 351}', 'of hundreds of matches, the nearest come first');
+select is((pg_temp.found('mew'))[:2], '{Mews 400,Mews 399}', 'or else the longest');
