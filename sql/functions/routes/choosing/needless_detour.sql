@@ -8,6 +8,11 @@ begin
         if p_routes[1].aversions[1] = 0 and not core.earns_label(p_routes[v_n], p_routes[1], p_is_dark) then
             return p_routes[v_n].best_for;
         end if;
+        for v_shorter in 1..v_n - 1 loop
+            if core.overpays_crossings(p_routes[v_n], p_routes[v_shorter], p_is_dark) then
+                return p_routes[v_n].best_for;
+            end if;
+        end loop;
         continue when p_has_usual_aversions is not true;
         if core.route_advantages(p_routes[v_n], p_routes[1]) = '{}' then
             return p_routes[v_n].best_for;
@@ -25,5 +30,5 @@ $$;
 comment on function core.needless_detour(core.offered_walk[], boolean, boolean) is
 'Returns the best_for of the first walk that is not worth offering, or null. A detour must pass core.earns_label '
 'against the shortest walk. With the usual aversions, it must also pass it against the walk before, and have '
-'core.route_advantages over both.';
+'core.route_advantages over both. A walk is also needless if it core.overpays_crossings against a shorter one.';
 grant execute on function core.needless_detour(core.offered_walk[], boolean, boolean) to saferoute_api;
