@@ -116,6 +116,7 @@ class Rules:
     car_park: TagSet
     parking_building: TagSet
     parking_aisle: TagSet
+    roundabout: TagSet
     underground: TagSet
     covered: TagSet
     staffed: TagSet

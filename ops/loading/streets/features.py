@@ -36,6 +36,7 @@ class Way(NamedTuple):
     lamp_hours: str | None = None
     is_parking_aisle: bool = False
     is_covered: bool = False
+    is_roundabout: bool = False
 
 
 class Entry(NamedTuple):

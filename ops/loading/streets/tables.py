@@ -127,7 +127,7 @@ def _copy_edges(
             walkable_direction, length_m, is_connected, component, geom, level, has_sidewalk,
             is_sidewalk, speed_kmh, privacy, estate, is_threshold, is_for_customers, step_barrier,
             is_step_free_known, has_separate_sidewalk, conveyance, lift_ends, floor,
-            lamp_hours) from stdin
+            lamp_hours, is_roundabout) from stdin
     """
     loading = bars.add_task("Loading edges", total=len(streets.first))
     with connection.cursor() as cursor, cursor.copy(statement) as copy:
@@ -185,6 +185,7 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
             steps.BARRIERS[barrier] or way.step_barrier,
             way.is_step_free_known and not barrier,
             *(way.has_separate_sidewalk, way.conveyance, lifts, way.floor, way.lamp_hours),
+            way.is_roundabout,
         )
 
 

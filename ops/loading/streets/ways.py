@@ -68,4 +68,5 @@ def _unnamed(tags: dict[str, str], rules: Rules, is_area: bool) -> Way | None:
         conveyance=steps.conveyance(tags, rules),
         is_parking_aisle=rules.parking_aisle.matches(tags),
         is_covered=car_parks.is_covered(tags, rules),
+        is_roundabout=not is_area and rules.roundabout.matches(tags),
     )

@@ -25,14 +25,15 @@ begin
             edge_id, city_id, osm_way_id, source, target, highway, name, is_lit, walkable_direction, length_m,
             is_connected, geom, component, level, has_sidewalk, is_sidewalk, sidewalk_of, isolation, isolation_reason,
             road_contacts, speed_kmh, has_shops, crossing_share, privacy, estate, is_threshold, step_barrier,
-            is_step_free_known, has_separate_sidewalk, is_for_customers, conveyance, lift_ends, floor, lamp_hours
+            is_step_free_known, has_separate_sidewalk, is_for_customers, conveyance, lift_ends, floor, lamp_hours,
+            is_roundabout
         )
         select
             b.edge_id, b.city_id, b.osm_way_id, b.source, b.target, b.highway, b.name, b.is_lit, b.walkable_direction,
             b.length_m, b.is_connected, b.geom, b.component, b.level, b.has_sidewalk, b.is_sidewalk, b.sidewalk_of,
             b.isolation, b.isolation_reason, b.road_contacts, b.speed_kmh, b.has_shops, b.crossing_share, b.privacy,
             b.estate, b.is_threshold, b.step_barrier, b.is_step_free_known, b.has_separate_sidewalk,
-            b.is_for_customers, b.conveyance, b.lift_ends, b.floor, b.lamp_hours
+            b.is_for_customers, b.conveyance, b.lift_ends, b.floor, b.lamp_hours, b.is_roundabout
         from edge_batch as b order by b.edge_id
         returning
             e.edge_id, e.source, e.target, e.walkable_direction, e.length_m, e.component, st_transform(e.geom, v_srid) as line,

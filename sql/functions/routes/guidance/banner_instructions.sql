@@ -2,7 +2,7 @@ create or replace function core.banner_instructions(p_maneuver core.maneuver, p_
 language sql stable parallel safe security invoker
 as $$
 select concat(
-    '[{"distanceAlongGeometry":', p_length_m, ',"primary":{"text":', p_text, ',"type":"', p_maneuver.type,
+    '[{"distanceAlongGeometry":', p_length_m, ',"primary":{"text":', p_text, ',"type":"', core.osrm_type(p_maneuver),
     '","modifier":"' || p_maneuver.modifier, '","components":[{"type":"text","text":', p_text, '}]}}]')
 $$;
 

@@ -6,6 +6,8 @@ declare
     v_clause jsonb;
     v_clause_words text;
     v_words text;
+    v_way text;
+    v_compass text;
 begin
     if p_maneuver.type = 'arrive' then
         return concat(p_words ->> p_arrival, p_words ->> ('on the ' || p_maneuver.modifier));
@@ -17,14 +19,19 @@ begin
             v_clause_words := format(p_words ->> (v_clause ->> 'phrase'), coalesce(v_clause ->> 'road', p_words ->> 'main road'));
         else
             continue when p_maneuver.type = 'notification';
+            v_way := core.way_words(p_words, p_maneuver);
+            v_compass := 'compass ' || core.whole_bearing(45 * round(p_maneuver.bearing_after / 45));
+            -- Several ways without a name may leave a roundabout.
+            if p_maneuver.name is null and p_maneuver.type like 'roundabout%' then
+                v_way := format(p_words ->> 'way towards', v_way, p_words ->> v_compass);
+            end if;
             v_clause_words := format(
                 p_words ->> case
                     when p_maneuver.modifier = 'uturn' then 'uturn'
                     when p_maneuver.type = 'fork' then replace(p_maneuver.modifier, 'slight', 'fork')
                     else p_maneuver.type
                 end,
-                core.way_words(p_words, p_maneuver),
-                p_words ->> coalesce(p_maneuver.modifier, 'compass ' || core.whole_bearing(45 * round(p_maneuver.bearing_after / 45))));
+                v_way, p_words ->> coalesce(p_maneuver.modifier, v_compass));
         end if;
         v_words := case when v_words is null then v_clause_words else format(p_words ->> 'then', v_words, v_clause_words) end;
     end loop;

@@ -2,7 +2,7 @@ create or replace function core.osrm_maneuver(p_maneuver core.maneuver, p_at poi
 language sql stable parallel safe security invoker
 as $$
 select concat(
-    '{"type":"', p_maneuver.type, '","modifier":"' || p_maneuver.modifier, '","location":', core.osrm_position(p_at),
+    '{"type":"', core.osrm_type(p_maneuver), '","modifier":"' || p_maneuver.modifier, '","location":', core.osrm_position(p_at),
     ',"bearing_before":', core.whole_bearing(p_maneuver.bearing_before), ',"bearing_after":', core.whole_bearing(p_maneuver.bearing_after),
     ',"instruction":' || to_json(core.capitalised(p_clause))::text, '}')
 $$;

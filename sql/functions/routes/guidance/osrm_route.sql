@@ -49,7 +49,7 @@ begin
         if p_options ->> 'steps' = 'true' then
             v_steps := core.osrm_steps(
                 v_own, v_ends,
-                core.walk_maneuvers(v_own, v_points, v_metres, core.requested_stop(p_options, v_n), v_line),
+                core.leg_maneuvers(v_own, v_points, v_metres, core.requested_stop(p_options, v_n), v_line),
                 case when v_n = cardinality(p_stops) then 'destination' else 'stop' end, p_options, p_words, p_trip.speed_mps);
         end if;
         v_legs := coalesce(v_legs || ',', '') || core.osrm_leg(v_own, v_steps, p_options -> 'annotations', p_trip.speed_mps);

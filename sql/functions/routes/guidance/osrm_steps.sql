@@ -97,7 +97,8 @@ begin
                 else v_clauses[v_n + 1]
             end;
             v_banner := to_json(coalesce(
-                case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
+                case when v_next.type not in ('arrive', 'roundabout left', 'roundabout right')
+                    and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
                 core.capitalised(v_banner_clause)));
         end if;
         -- A short known part says nothing about the rest of the step.

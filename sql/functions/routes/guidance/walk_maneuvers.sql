@@ -100,10 +100,10 @@ begin
     if v_end.length_m > 0 and core.metres_apart(v_end.to_at::geometry, p_destination::geometry) >= 5 and abs(v_angle) between 45 and 135 then
         v_next.modifier := case when v_angle < 0 then 'left' else 'right' end;
     end if;
-    return core.with_notes(v_maneuvers || v_next, p_segments, p_points, p_metres);
+    return v_maneuvers || v_next;
 end
 $$;
 
 comment on function core.walk_maneuvers(core.walk_segment[], point[], float8[], point, geometry) is
-'Returns the maneuvers along the segments from one stop to the next, from depart to arrive. p_points are the points of their line, and p_metres are the distances of those points along the walk. p_destination is the requested position, before snapping, and p_walk_line is the whole walk. docs/reference/navigation.md lists what counts as a maneuver.';
+'Returns the maneuvers along some segments, from depart to arrive, without regard to roundabouts. p_points are the points of their line, and p_metres are the distances of those points along the walk. p_destination is the requested position, before snapping, and p_walk_line is the whole walk. docs/reference/navigation.md lists what counts as a maneuver.';
 grant execute on function core.walk_maneuvers(core.walk_segment[], point[], float8[], point, geometry) to saferoute_api;

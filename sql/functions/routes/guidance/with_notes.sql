@@ -35,7 +35,7 @@ begin
             cross join lateral unnest(array[
                 p_segments[n].passage, case when p_segments[n].kind in ('steps', 'tunnel') then p_segments[n].kind end
             ]) as w (kind)
-            where w.kind is not null and p_segments[n].length_m > 0
+            where w.kind <> 'roundabout' and p_segments[n].length_m > 0
         ) as k
         where k.gap_m is null or k.gap_m > v_landing_m
         union all

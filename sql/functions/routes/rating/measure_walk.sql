@@ -30,6 +30,7 @@ declare
     v_fast_m float8;
     v_begins_known boolean;
     v_has_penalty boolean;
+    v_has_ring boolean;
     v_lines geometry[];
     v_turns core.turn[];
     v_risky core.risky_leg[];
@@ -69,7 +70,7 @@ begin
                     then core.lift_between(p_walk.edge_ids[u.leg - 1], e.source, e.edge_id)
                 when u.from_fraction = 1 and e.lift_ends <> 1
                     then core.lift_between(p_walk.edge_ids[u.leg - 1], e.target, e.edge_id)
-            end, core.passage(e)) as passage,
+            end, core.passage(e), case when e.is_roundabout then 'roundabout' end) as passage,
             e.has_separate_sidewalk, e.is_step_free_known, l.quiet_penalty,
             l.night_penalty + case when not n.is_lit then l.unlit_penalty else 0 end as night_penalty,
             case u.from_fraction when 0 then e.source when 1 then e.target end as vertex_id,
@@ -141,7 +142,12 @@ begin
         end if;
         v_sets_out := st_pointn(v_leg.geom, 2)::point - st_startpoint(v_leg.geom)::point;
         v_stretch := v_leg.street || case when v_leg.passage not like 'lift%' then v_leg.passage else '' end;
-        if v_stretch is distinct from v_stretch_before or abs(core.bend(v_came, v_sets_out, v_narrow)) > 60
+        if v_leg.passage = 'roundabout' then
+            v_stretch := 'roundabout';
+            v_has_ring := true;
+        end if;
+        if v_stretch is distinct from v_stretch_before
+            or abs(core.bend(v_came, v_sets_out, v_narrow)) > 60 and v_stretch <> 'roundabout'
             or v_leg.passage like 'lift%' and v_leg.street <> 'the lift'
             -- The step that begins at a private gate goes on behind it.
             or v_leg.privacy is distinct from v_privacy_before
@@ -162,6 +168,9 @@ begin
             else st_endpoint(v_leg.geom)::point - st_pointn(v_leg.geom, -2)::point
         end;
     end loop;
+    if v_has_ring then
+        v_turns := core.with_roundabouts(v_turns);
+    end if;
     -- Only the edges that meet a main road are read again, and only for guidance or if one has a penalty.
     if v_has_penalty or p_is_guided and v_contacts is not null then
         v_crossings := core.crossings_of_legs(

@@ -66,7 +66,8 @@ create table if not exists core.road_edges (
     conveyance text,
     lift_ends smallint not null default 0,
     floor real,
-    lamp_hours text
+    lamp_hours text,
+    is_roundabout boolean not null default false
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
@@ -96,6 +97,7 @@ comment on column core.road_edges.conveyance is '"lift", "escalator" or "moving 
 comment on column core.road_edges.lift_ends is 'The ends that are a lift: 0 for neither, 1 for the source, 2 for the target and 3 for both.';
 comment on column core.road_edges.floor is 'The OSM level tag, if it is one number.';
 comment on column core.road_edges.lamp_hours is 'The hours of the way''s lamps, in the syntax of lit:conditional on a lit way; null unless the map gives some.';
+comment on column core.road_edges.is_roundabout is 'Whether the edge is part of the ring of a roundabout.';
 create index if not exists road_edges_step_barriers on core.road_edges (city_id) include (edge_id)
 where step_barrier is not null;
 create index if not exists road_edges_geom on core.road_edges using gist (geom);

@@ -94,7 +94,7 @@ comment on column core.walk_bend.main_corner is 'The point where most of the tur
 comment on column core.walk_bend.modifier is 'The core.turn_modifier of the angle between the two bearings.';
 comment on type core.maneuver is 'The action that a walker takes at the start of a step.';
 comment on column core.maneuver.segment is 'Index of the step''s first segment. For an arrival it is one past the last segment.';
-comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name, notification or arrive.';
+comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name, notification or arrive. Ours are "roundabout left" and "roundabout right".';
 comment on column core.maneuver.modifier is 'OSRM''s modifier, such as slight left. For an arrival, the side of the destination.';
 comment on column core.maneuver.name is 'The name of the street that the step follows; null if it has none.';
 comment on column core.maneuver.kind is 'The kind of way, as in core.walk_segment. It describes a way that has no name.';

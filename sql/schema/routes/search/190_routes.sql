@@ -97,7 +97,7 @@ comment on column core.turn.bend is 'Turn angle in degrees, positive to the righ
 comment on column core.turn.isolated_before_m is 'How many metres of the walk before this point are on isolated streets.';
 comment on column core.turn.fast_before_m is 'How many metres of the walk before this point are on fast roads.';
 comment on column core.turn.privacy is 'As in core.road_edges, for the step''s first edge.';
-comment on column core.turn.passage is 'The core.lift_between at the step''s start, or else the core.passage of its first edge.';
+comment on column core.turn.passage is 'The core.lift_between at the step''s start, or else the core.passage of its first edge, or "roundabout". See also core.with_roundabouts.';
 comment on type core.isolated_leg is 'A piece of a walk that is wholly or partly isolated.';
 comment on column core.isolated_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.isolated_leg.street is 'The street name, as in the walk''s steps; null if the map has no way there.';
