@@ -20,7 +20,7 @@ begin
         with sides as materialized (
             select x.side, s.city_id, s.name, s.bounds, r.score
             from (values (1, v_one), (2, v_other)) as x (side, query)
-            cross join lateral (select * from core.ranked_entries(x.query, v_streets, p_lon, p_lat) limit 10) as r
+            cross join lateral (select * from core.found_entries(x.query, v_streets, p_lon, p_lat) limit 10) as r
             inner join core.named_streets as s
                 on s.city_id = (r.entry).city_id and s.name = (r.entry).name and s.number = (r.entry).street_number
             where r.number_words is null

@@ -28,7 +28,6 @@ begin
 
     sources (street_number, geom, importance, kind, name, address, names) as (
         select s.number, s.place, least(0.9, 0.5 + s.length_m / 5000), 'street', s.name, null, s.name || o.names
-            || array_remove(array[core.date_in_digits(s.name)], null)
         from streets as s
         left join other_names as o on o.name = s.name
         union all
@@ -84,8 +83,12 @@ begin
             array_to_tsvector(v_city_words || core.plain_words(s.address))
         from sources as s
         cross join lateral (
-            select core.plain_words(u.name) as words, bool_or(u.n = 1) as is_main
+            select core.plain_words(f.name) as words, bool_or(f.is_main) as is_main
             from unnest(s.names) with ordinality as u (name, n)
+            cross join lateral (
+                values (u.name, u.n = 1), (case when s.kind = 'street' then core.name_in_digits(u.name) end, false)
+            ) as f (name, is_main)
+            where f.name is not null
             group by 1
         ) as n
         returning kind, plain_name

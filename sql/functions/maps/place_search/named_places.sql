@@ -16,7 +16,7 @@ declare
     v_missing core.found_place[] := '{}';
     v_has_number text[] := '{}';
 begin
-    for v_match in select * from core.ranked_entries(p_query, null, p_lon, p_lat) loop
+    for v_match in select * from core.found_entries(p_query, null, p_lon, p_lat) loop
         v_entry := v_match.entry;
         if v_match.number_words is null then
             return next row(

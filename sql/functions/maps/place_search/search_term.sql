@@ -36,6 +36,10 @@ begin
     elsif v_is_number and not v_is_known and v_word ~ '^[0-9]+[a-z]{1,3}$' then
         v_term.typo := core.any_word(core.ordinals(substring(v_word from '^[0-9]+')));
     end if;
+    if v_is_number and ltrim(v_word, '0123456789') in ('st', 'nd', 'rd', 'th') then
+        -- Some maps write "17 Avenue" for 17th Avenue.
+        v_term.typo := core.tsquery_or(v_term.typo, core.any_word(array[left(v_word, -2)]));
+    end if;
     v_term.word := v_word;
     v_term.weight := core.word_weight(v_word, v_synonyms);
     v_term.exact := core.any_word(v_exact);
