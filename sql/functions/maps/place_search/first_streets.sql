@@ -11,7 +11,7 @@ declare
     v_found constant core.named_streets[] := array(
         select n from core.named_streets as n
         where n.words @@ p_words and (p_city_id is null or n.city_id = p_city_id)
-        limit v_many
+        limit v_many -- noqa: AM09
     );
 begin
     -- The planner cannot tell how common a prefix is. If it is common, read the streets in the wanted order until there
@@ -22,7 +22,7 @@ begin
         return query
         select * from core.named_streets as n
         where (n.words @@ p_words and (p_city_id is null or n.city_id = p_city_id)) is true
-        order by n.length_m desc, n.name, n.number
+        order by n.length_m desc, n.name asc, n.number asc
         limit v_wanted;
     else
         return query

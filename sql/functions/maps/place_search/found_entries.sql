@@ -25,7 +25,9 @@ begin
     v_numbers := array(
         select unnest(core.ordinals(d.digits) || d.digits)
         from (
-            select unnest(core.plain_words(v_in_digits)) except all select unnest(core.plain_words(p_query))
+            select unnest(core.plain_words(v_in_digits))
+            except all
+            select unnest(core.plain_words(p_query))
         ) as w (word)
         cross join lateral rtrim(w.word, 'stndrh') as d (digits)
     );

@@ -17,7 +17,7 @@ begin
     for v_word in
         select w.word, w.at, n.number, n.is_english_ordinal, n.is_ambiguous
         from unnest(p_words) with ordinality as w (word, at)
-        left join lateral (select * from core.number_words as o where o.word = w.word offset 0) as n on true
+        left join core.number_words as n on n.word = w.word and n.word = any(p_words)
         order by w.at
     loop
         v_before := p_words[v_word.at - 1];
