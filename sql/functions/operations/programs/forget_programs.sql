@@ -8,7 +8,7 @@ begin
     -- `saferoute stack up` calls this, and must not wait for a standby that is down.
     set local synchronous_commit = local;
     update core.programs as p set is_stopped = true, counted_from = now()
-    where p.host = p_host and p.name = coalesce(p_name, p.name) and not p.is_stopped;
+    where p.host = p_host and p.name = coalesce(p_name, p.name);
     get diagnostics v_count = row_count;
     return v_count;
 end

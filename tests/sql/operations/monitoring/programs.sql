@@ -1,5 +1,5 @@
 -- Tests which silences of programs are concerns.
-select plan(17);
+select plan(18);
 
 -- The test server may have only just started.
 update ops.thresholds set amount = 0.001
@@ -57,7 +57,10 @@ select alike(
     'No program of the kind api runs. The last one was api-1 on % saferoute-api-1` on that host.',
     'the last API process must not stay stopped, but the lane may'
 );
+select ops.forget_programs(host) from (values ('a'), ('b')) as h (host);
+select is(pg_temp.concerns(), null, 'after a restore has forgotten all programs, they have time to start');
 select pg_temp.beat('a', 'api-2');
+select pg_temp.wait(1);
 select is(pg_temp.concerns(), null, 'another one can do its work');
 
 select pg_temp.pass('1 hour');
