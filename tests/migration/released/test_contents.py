@@ -40,6 +40,8 @@ RENEWED = {
     "core.time_zone_aliases",
     "core.user_data",
     "core.watch_transitions",
+    # A city is indexed again if a street has a number in its name.
+    "core.search_entries",
 }
 DROPPED = {"core.street_risks"}
 """Tables whose values a view now calculates."""

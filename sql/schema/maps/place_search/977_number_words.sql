@@ -82,6 +82,7 @@ select distinct
     w.word,
     s.number,
     w.word ~ '^(first|second|third|[a-z]+th)$',
-    w.word = any('{un,une,uno,una,um,uma,dos,do,das,bis,due,sei,tre,quinta,cuarto,quarto,primo,cent,cents,mille,vi,xi}')
+    w.word = any('{un,une,uno,una,um,uma,dos,do,das,bis,due,tre,sei,otto}')
+    or w.word = any('{quinta,cuarto,quarto,primo,cent,cents,mille,vi,xi}')
 from spellings as s
 cross join lateral unnest(core.plain_words(s.words)) as w (word);
