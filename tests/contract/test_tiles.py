@@ -258,7 +258,7 @@ def test_hours_with_the_same_risk_share_a_url(client: httpx.Client, town: None) 
 
 def test_layers_are_listed(client: httpx.Client, town: None) -> None:
     found = client.get("/tiles").json()["layers"]
-    assert [each["layer"] for each in found] == ["streets", "risk", "incidents", "base"]
+    assert [each["layer"] for each in found] == ["streets", "risk", "incidents", "base", "local"]
     for each in found:
         assert client.get(each["tilejson"]).json()["name"] == each["layer"]
 

@@ -52,7 +52,7 @@ def _maps(town: MeteredTown, zoe: Walker) -> None:
     run("tasks.route_safety", _LINE)
     run("tasks.plan_walks", _LINE, None)
     run("tasks.format_walks", _LINE, None, None, None)
-    for layer in ("base", "incidents", "risk", "streets"):
+    for layer in ("base", "incidents", "local", "risk", "streets"):
         run(f"tiles.{layer}", *_TILE)
     run("tiles.answer", "streets", *_TILE, {})
     run("tiles.description", "streets", "https://walks.example", {})

@@ -4,6 +4,7 @@
 // isolated stretch. The style has no `glyphs`, so labels use the fonts of the reader's device.
 
 import { baseLayers } from "./base-map.js";
+import { localLayers } from "./local-map.js";
 
 const DAY = {
   ground: "#e3e7ea",
@@ -27,6 +28,8 @@ const DAY = {
   otherCasing: "#2f5f8f",
   casing: "#3a2c05",
   incident: "#6f2f97",
+  closed: "#c1121f",
+  help: "#0b6e4f",
   water: "#9ccbec",
   park: "#c3e0bb",
   wood: "#aed3a6",
@@ -56,6 +59,8 @@ const NIGHT = {
   otherCasing: "#0c1218",
   casing: "#0c1218",
   incident: "#cf86ea",
+  closed: "#ff6b6b",
+  help: "#4fd1a1",
   water: "#12304a",
   park: "#1a3028",
   wood: "#19352a",
@@ -226,8 +231,11 @@ const KEEP_CLEAR = {
   paint: { "text-opacity": 0 },
 };
 
-/** @param {any} ownStyle The operator's map style, if there is one. It replaces our base map and streets. */
-export function styleOf(colours, { streets, risk, incidents, base }, { walks, way }, ownStyle = null) {
+/**
+ * @param {number} time The time whose closures are shown, in milliseconds since 1970.
+ * @param {any} ownStyle The operator's map style, if there is one. It replaces our base map and streets.
+ */
+export function styleOf(colours, { streets, risk, incidents, base, local }, { walks, way }, time, ownStyle = null) {
   /** @type {any[]} */
   const layers = [{ id: "ground", type: "background", paint: { "background-color": colours.ground } }];
   const sources = { walks: { type: "geojson", data: walks }, way: { type: "geojson", data: way } };
@@ -261,6 +269,12 @@ export function styleOf(colours, { streets, risk, incidents, base }, { walks, wa
     sources.risk = risk;
   }
   layers.push(...streetLayers(colours).filter(({ source }) => source in sources));
+  if (local) {
+    sources.local = local;
+  }
+  const { shapes: localShapes = [], labels: localLabels = [] } = local ? localLayers(colours, time) : {};
+  // A help point lies above the routes, which often pass it.
+  const top = [...walkLayers(colours), ...localShapes, ...localLabels];
   if (ownStyle) {
     // The operator has supplied a custom map style. Prefix its layer ids and source names, because
     // they may collide with ours.
@@ -271,8 +285,8 @@ export function styleOf(colours, { streets, risk, incidents, base }, { walks, wa
     }));
     const theirSources = Object.fromEntries(Object.entries(ownStyle.sources).map(([name, source]) => [`own-${name}`, source]));
     const [ground, ...ours] = layers;
-    return { ...ownStyle, sources: { ...theirSources, ...sources }, layers: [ground, ...theirs, ...ours, ...walkLayers(colours)] };
+    return { ...ownStyle, sources: { ...theirSources, ...sources }, layers: [ground, ...theirs, ...ours, ...top] };
   }
   const labels = [...(streets ? [streetNames(colours)] : []), ...(drawn?.labels ?? [])];
-  return { version: 8, sources, layers: [...layers, ...labels, ...walkLayers(colours), KEEP_CLEAR] };
+  return { version: 8, sources, layers: [...layers, ...labels, ...top, KEEP_CLEAR] };
 }

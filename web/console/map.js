@@ -1,5 +1,6 @@
 // The map: streets in the colour of their risk, walks, people. Whoever has no WebGL has the list.
 
+import { localLayers } from "./local-map.js";
 import { paint, styleOf } from "./map-style.js";
 
 const NEW_DATA_MS = 60000;
@@ -65,6 +66,7 @@ export async function openMap(container, { label, city, bounds, centre, hour = n
     hasRisks ? tilesOf("risk", hour, city) : undefined,
     hasRisks ? tilesOf("incidents", null, city) : undefined,
     tilesOf("base", null, city),
+    tilesOf("local", null, city),
     ownStyle().catch(() => null),
     loadStyles(),
   ]);
@@ -77,17 +79,18 @@ class WalkMap {
   #map;
   #city;
   #hour;
+  #departure = null;
   #sources;
   #ownStyle;
   #data = { walks: EMPTY, way: EMPTY };
   #markers = new Map();
 
   constructor(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, sources }) {
-    const [streets, risk, incidents, base, own] = sources;
+    const [streets, risk, incidents, base, local, own] = sources;
     this.#gl = gl;
     this.#city = city;
     this.#hour = hour;
-    this.#sources = { streets, risk, incidents, base };
+    this.#sources = { streets, risk, incidents, base, local };
     this.#ownStyle = own;
     this.#map = new gl.Map({
       container,
@@ -111,6 +114,7 @@ class WalkMap {
     this.#map.addControl(new gl.AttributionControl({ compact: false }), "top-left");
     // What came while the style was still being read.
     this.#map.on("style.load", () => Object.keys(this.#data).forEach((name) => this.#map.getSource(name).setData(this.#data[name])));
+    this.#map.on("style.load", () => this.#showClosures());
     if (onclick) {
       this.#map.on("click", (event) => onclick({ lon: event.lngLat.lng, lat: event.lngLat.lat }));
     }
@@ -122,10 +126,30 @@ class WalkMap {
   }
 
   #style() {
-    return styleOf(paint(night.matches), this.#sources, this.#data, this.#ownStyle);
+    return styleOf(paint(night.matches), this.#sources, this.#data, this.#time(), this.#ownStyle);
+  }
+
+  #time() {
+    return this.#departure ? Date.parse(this.#departure) : Date.now();
+  }
+
+  // Show the closures of this ISO time, or of the present if it is null.
+  setDeparture(departure) {
+    this.#departure = departure;
+    this.#showClosures();
+  }
+
+  #showClosures() {
+    const { shapes, labels } = localLayers(paint(night.matches), this.#time());
+    for (const { id, filter } of [...shapes, ...labels]) {
+      if (this.#map.getLayer(id)) {
+        this.#map.setFilter(id, filter);
+      }
+    }
   }
 
   async #renew() {
+    this.#showClosures();
     for (const layer of Object.keys(this.#sources).filter((name) => this.#sources[name] !== undefined)) {
       const source = await tilesOf(layer, layer === "risk" ? this.#hour : null, this.#city).catch(() => null);
       if (source && source.tiles[0] !== this.#sources[layer]?.tiles[0]) {

@@ -61,7 +61,7 @@ const near = () => from.place ?? (isUnmapped ? null : lastFix()) ?? (city && cen
 const from = new PlaceField("from", { near, onplace: () => replan() });
 const to = new PlaceField("to", { near, onplace: () => changeDestination() });
 const week = new Week((hour) => {
-  scene.setHour(hour);
+  scene.setHour(hour, week.departure);
   if (to.place) {
     replan(SLIDER_PAUSE_MS);
   }

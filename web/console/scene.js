@@ -13,8 +13,8 @@ const ZOOM = 16;
 
 /** @type {any} */
 let map = null;
-/** @type {{lines: object[], from: Mark, to: Mark, here: Mark, hour: number | null, view: number[][] | null, zoom: number}} */
-const state = { lines: [], from: null, to: null, here: null, hour: null, view: null, zoom: ZOOM };
+/** @type {{lines: object[], from: Mark, to: Mark, here: Mark, hour: number | null, departure: string | null, view: number[][] | null, zoom: number}} */
+const state = { lines: [], from: null, to: null, here: null, hour: null, departure: null, view: null, zoom: ZOOM };
 
 /** Return the map's padding, which keeps routes clear of the bottom panel (#sheet), its buttons and the panel with the next turn. */
 function padding() {
@@ -47,10 +47,11 @@ export const scene = {
     map?.mark("here", here);
   },
 
-  /** @param {number} hour */
-  setHour(hour) {
-    state.hour = hour;
+  /** Show the risk of this hour of the week, and the closures at the departure. @param {number} hour @param {string | null} departure */
+  setHour(hour, departure) {
+    Object.assign(state, { hour, departure });
     map?.setHour(hour);
+    map?.setDeparture(departure);
   },
 
   /** Move and zoom the map so that all these [lon, lat] points are visible. @param {number[][]} view */
@@ -76,7 +77,7 @@ export const scene = {
     scene.draw(state.lines, state.from, state.to);
     scene.setHere(state.here);
     if (state.hour !== null) {
-      scene.setHour(state.hour);
+      scene.setHour(state.hour, state.departure);
     }
     if (state.view) {
       map?.show(state.view, { padding: padding(), zoom: state.zoom, isInstant: true });

@@ -27,6 +27,7 @@ begin
         when 'base' then tiles.base(zoom, tile_column, tile_row)
         when 'risk' then tiles.risk(zoom, tile_column, tile_row, query_params)
         when 'incidents' then tiles.incidents(zoom, tile_column, tile_row)
+        when 'local' then tiles.local(zoom, tile_column, tile_row)
     end;
     if tile is null then
         perform core.fail('SR160', left(layer, 40));

@@ -26,7 +26,7 @@ begin
         'version', '1.0.0',
         'attribution',
         '<a href="https://www.openstreetmap.org/copyright" target="_blank" rel="noopener">© OpenStreetMap contributors</a>'
-        || case when p_layer = 'base' then '' else core.crime_credits() end,
+        || case when p_layer in ('base', 'local') then '' else core.crime_credits() end,
         'tiles', json_build_array(concat(
             p_address, '/tiles/', v_layer.layer, '/{z}/{x}/{y}.mvt?v=', core.tile_version(p_layer, v_city.walkable_bounds),
             '&city_id=' || v_city.city_id, '&hour=' || v_hour)),

@@ -1,5 +1,5 @@
 create or replace function core.tile_layers() returns table (layer text, description text, fields json)
-language sql stable parallel safe security invoker rows 4
+language sql stable parallel safe security invoker rows 5
 as $$
 values
 (
@@ -23,7 +23,15 @@ values
     json_build_object(
         'incidents', 'How many there were in the square around the point.', 'street_violence', 'How many of them were street violence.')
 ),
-('base', 'Water, parks, buildings, railways, stations and place names, in a layer each.', null)
+('base', 'Water, parks, buildings, railways, stations and place names, in a layer each.', null),
+(
+    'local', 'Closed ways and help points from the city''s own layers.',
+    json_build_object(
+        'kind', 'closure or help_point.', 'name', 'The name, if there is one.',
+        'starts_at', 'When a closure begins, in seconds since 1970. Missing if it has always applied.',
+        'ends_at', 'When a closure ends, in seconds since 1970. Missing if no end is known.',
+        'opening_hours', 'The hours of a help point, if they are known.')
+)
 $$;
 
 comment on function core.tile_layers() is

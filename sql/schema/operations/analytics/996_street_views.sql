@@ -44,3 +44,39 @@ comment on column analytics.ranked_streets.rank_in_the_evening is 'The rank from
 comment on column analytics.ranked_streets.rank_at_night is 'The rank from 23:00 to 06:00.';
 comment on column analytics.ranked_streets.geom is 'The street''s line, EPSG:4326.';
 grant select on analytics.ranked_streets to analyst;
+
+create or replace view analytics.local_features as
+select
+    f.feature_id as id,
+    c.name as city,
+    l.name as layer,
+    l.kind,
+    f.name,
+    f.level,
+    f.starts_at,
+    f.ends_at,
+    f.opening_hours,
+    f.is_matched,
+    l.changed_at,
+    f.geom
+from core.cities as c
+inner join core.local_layers as l on c.city_id = l.city_id
+inner join core.local_features as f on l.layer_id = f.layer_id;
+comment on view analytics.local_features is
+'The closures, lamps and help points of the cities'' local layers. It shows the layers as they are now, so a closure '
+'that was reopened or replaced has no row.';
+comment on column analytics.local_features.id is 'A unique key. Loading the layer again assigns different ids.';
+comment on column analytics.local_features.city is 'The imported city.';
+comment on column analytics.local_features.layer is 'The name of the layer.';
+comment on column analytics.local_features.kind is 'The kind of the layer: `closures`, `lamps` or `help`.';
+comment on column analytics.local_features.name is 'The name of the feature; null if it has none.';
+comment on column analytics.local_features.level is '-1 below the ground, 0 on it, 1 above it; null if none was given.';
+comment on column analytics.local_features.starts_at is 'When a closure begins; null if it has always applied.';
+comment on column analytics.local_features.ends_at is 'When a closure ends; null if it lasts until it is removed.';
+comment on column analytics.local_features.opening_hours is 'The hours of a help point, as they were written.';
+comment on column analytics.local_features.is_matched is
+'False if the map has no way at the feature, which then has no effect.';
+comment on column analytics.local_features.changed_at is 'When the layer was last changed.';
+comment on column analytics.local_features.geom is
+'The feature as it was loaded, EPSG:4326. It is a point, but a closure may also consist of lines or areas.';
+grant select on analytics.local_features to analyst;
