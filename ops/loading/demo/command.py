@@ -12,7 +12,7 @@ from ops.loading.crimes import loading as crime
 from ops.loading.crimes.loading import Request
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes
-from ops.loading.demo import past
+from ops.loading.demo import layers, past
 from ops.loading.streets import command as osm
 from ops.shared.trial import is_trial
 
@@ -57,6 +57,7 @@ def demo(directory: Path, seed: int = 1, write_only: bool = False) -> None:
     for file, request in ((street_crimes, Request(demo_city.NAME)), (incidents, INCIDENT_LOG)):
         crime.load(conninfo, file, request)
         fill_after_import()
+    layers.add(conninfo, demo_city.draw(seed))
     print(f"Loaded the streets and crimes of the made-up city {demo_city.NAME} from {directory}.")
     if is_trial(settings()):
         past.add()

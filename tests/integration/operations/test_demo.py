@@ -25,6 +25,7 @@ EXPOSURE = """
         api.safe_routes(-2.000, 51.205, -1.965, 51.235, %s, '{0}') -> 'features'
     ) as f
 """
+LAYERS = "select kind, features, unmatched from ops.layers order by kind"
 PAST = (
     *("core.journeys", "core.journey_points", "core.alerts", "core.alert_deliveries"),
     "analytics.walks_by_cell where people > 0 and week_part = 'weekend, evening'",
@@ -79,6 +80,7 @@ def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path
     routes = db.execute("select api.safe_routes(-2.000, 51.205, -1.965, 51.235)").fetchone()[0]
     assert not routes["is_data_old"]
     assert db.execute(FIGURES).fetchone() == (["Europe/London"], 5_100, 3_931, 7_000, 69)
+    assert db.execute(LAYERS).fetchall() == [("closures", 1, 0), ("help", 2, 0)]
     known = "select avg((all_density is not null)::int) from core.road_links"
     assert db.execute(known).fetchone()[0] > 0.9
     by_day, at_night = (
