@@ -138,7 +138,9 @@ def walks() -> Iterator[Result]:
         with services.api(plain, plain_folder) as one, services.api(layered, folder) as other:
             # A refusal must not count as a fast answer.
             walkable = [
-                r for r in requests if services.ask(one, r)[1] and services.ask(other, r)[1]
+                request
+                for request in requests
+                if services.ask(one, request)[1] and services.ask(other, request)[1]
             ]
             rounds = [medians(walkable, one, other) for _ in range(ROUNDS)]
     without, ours = sorted(rounds, key=lambda both: both[1] / both[0])[ROUNDS // 2]

@@ -23,6 +23,7 @@ begin
         return '{}';
     end if;
     analyze street_lamps (level), new_edges (level);
+    -- Each offset 0 keeps the planner from computing an expression again wherever it is used.
     with lamps as materialized (
         select
             l.feature_id, l.level, l.at,
@@ -31,7 +32,7 @@ begin
         from (
             select s.feature_id, s.level, point(st_x(s.geom) * v_scale[0], st_y(s.geom) * v_scale[1]) as at
             from street_lamps as s
-            offset 0
+            offset 0 -- noqa: AM09
         ) as l
     ),
 
@@ -49,7 +50,7 @@ begin
             -- The lamps of the street do not shine into a car park. Only its isolation shows one on an older map.
             where b.level < 0 or b.isolation_reason is distinct from 'tunnel'
                 and b.edge_id not in (select c.edge_id from core.car_park_edges as c where c.city_id = p_city_id)
-            offset 0
+            offset 0 -- noqa: AM09
         ) as e
     ),
 
