@@ -80,6 +80,7 @@ def loading(server: BenchServer, folder: Path) -> Iterator[Result]:
             lamps = write_csv(server, LAMPS, folder / "lamps.csv")
             rounds["lamps"].append(run(server, walker, "import", "layer", lamps, "--kind", "lamps"))
             rounds["quiet"].append(run(server, walker))
+            print({name: round(each[-1].cpu_s, 1) for name, each in rounds.items()}, flush=True)
     cpu = {name: median(work.cpu_s for work in each) for name, each in rounds.items()}
     against, ratio = f"importing the map: {cpu['map']:.1f} s", cpu["lamps"] / cpu["map"]
     yield Result("CPU to load 50,000 lamps", cpu["lamps"], "s", against, ratio, "<= 0.5", ROUNDS)
@@ -122,20 +123,22 @@ def run(server: BenchServer, walker: psycopg.Connection, *words: str | Path) -> 
 
 
 def walks() -> Iterator[Result]:
-    """Ask for the same guided walks in turns on two servers, one of which has the layers."""
-    with (
-        porto() as (plain, db),
-        porto() as (layered, layered_db),
-        temporary_folder() as plain_folder,
-        temporary_folder() as folder,
-    ):
-        for kind, query in (("lamps", LAMPS), ("closures", CLOSURES)):
-            file = write_csv(layered, query, folder / f"{kind}.csv")
-            print(saferoute(settings_for(layered), "import", "layer", file, "--kind", kind))
-        layered_db.execute("vacuum analyze")
+    """Ask for the same guided walks in turns in two databases, one of which has the layers."""
+    with porto() as (server, db), temporary_folder() as plain_folder, temporary_folder() as folder:
         trips = choose_trips(db, GOAL_DISTANCE_M)
         requests = [services.rpc(trip.arguments() | CONSOLE_OPTIONS) for trip in trips]
-        with services.api(plain, plain_folder) as one, services.api(layered, folder) as other:
+        db.close()
+        with server.connect(dbname="postgres") as admin:
+            admin.execute("create database plain template saferoute strategy file_copy")
+        for kind, query in (("lamps", LAMPS), ("closures", CLOSURES)):
+            file = write_csv(server, query, folder / f"{kind}.csv")
+            print(saferoute(settings_for(server), "import", "layer", file, "--kind", kind))
+        with server.connect() as layered:
+            layered.execute("vacuum analyze")
+        with (
+            services.api(server, plain_folder, database="plain") as one,
+            services.api(server, folder) as other,
+        ):
             # A refusal must not count as a fast answer.
             walkable = [
                 request

@@ -27,10 +27,12 @@ _HEAD = re.compile(rb"HTTP/1.1 (?P<status>\d+).*?content-length: (?P<length>\d+)
 
 
 @contextmanager
-def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
+def api(server: BenchServer, folder: Path, **more: object) -> Iterator[socket.socket]:
     """Start the route engine and an API process. Yield a connection once the city is loaded."""
     port, ports = free_port(), {"api": free_port(), "routing": free_port()}
-    environment = settings_for(server, routing_socket=folder / "routing.sock", api_port=port)
+    environment = settings_for(
+        server, routing_socket=folder / "routing.sock", api_port=port, **more
+    )
     with ExitStack() as stack:
         for module, own in ports.items():
             settings = environment | {"SAFEROUTE_ADMIN_PORT": str(own)}
