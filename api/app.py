@@ -78,6 +78,7 @@ def create_app(settings: Settings, backend: Backend, events: Events) -> Starlett
             public_push_key(settings),
             terms_url=settings.terms_url,
             privacy_url=settings.privacy_url,
+            branding=catalogue.branding,
         ),
         *Callbacks(settings, servers, catalogue).routes(),
         *TelegramCallbacks(settings, servers, catalogue).routes(),

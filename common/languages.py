@@ -13,6 +13,8 @@ from common.system import edited_files
 from common.system.paths import FILES
 
 FOLDER = FILES / "languages"
+DEFAULT_NAME = "Safe Route"
+"""In every language, these words stand for the name that `saferoute site name` sets."""
 Texts = dict[str, Any]
 
 _TYPES = {str: "a text in quotes", list: "a list", dict: "a table", bool: "true or false"}

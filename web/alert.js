@@ -280,7 +280,7 @@ function show(alert) {
 // Hides the alert, and leaves only the ways to call the walker or the emergency number.
 function showGone() {
   document.body.className = "gone";
-  document.title = "Safe Route";
+  document.title = texts.en.service;
   put("title", document.title);
   element("banner").className = "banner";
   showPosition(null, []);

@@ -166,7 +166,7 @@ function receive(status, answer) {
     draw();
   } else if (isRefusal(answer)) {
     isGoneShown = true;
-    put("title", "Safe Route");
+    put("title", texts.en.service);
     element("banner").className = "banner";
     put("why", "");
     put("outcome", "");

@@ -10,6 +10,7 @@ The key decides which algorithms are allowed, never the token. HS256 works only 
 is configured.
 """
 
+import re
 import time
 import uuid
 from dataclasses import dataclass
@@ -162,7 +163,9 @@ class Tokens:
         key_set, issuer = self._key_set, None
         if isinstance(claimed, str) and canonical(claimed) in self._issuers:
             known, key_set = self._issuers[canonical(claimed)]
-            issuer = _Issuer(known.issuer, known.audiences, True, known.allow_anonymous)
+            issuer = _Issuer(
+                known.issuer, known.audiences, True, known.allow_anonymous, known.allow_sign_up
+            )
         if key_set is None:
             raise _no_key()
         key = await key_set.key(kid, algorithm, is_urgent=is_urgent)
@@ -187,6 +190,7 @@ class _Issuer:
     audiences: tuple[str, ...]
     is_other: bool = False
     allows_anonymous: bool = False
+    allows_sign_up: bool = False
 
     def claims(self, claims: dict[str, Any]) -> dict[str, Any]:
         """Check the claims, and return those that we trust.
@@ -210,7 +214,11 @@ class _Issuer:
         times: dict[str, Any] = {
             name: claims[name] for name in ("exp", "auth_time") if name in claims
         }
-        return {"role": ROLE, "sub": person, "iss": self.name, **times}
+        trusted = {"role": ROLE, "sub": person, "iss": self.name, **times}
+        if not self.allows_sign_up:
+            # With this claim, `core.require_user` applies the limit on sign-ups.
+            trusted["sign_up_domain"] = _verified_domain(claims)
+        return trusted
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,6 +232,15 @@ class _Key:
     `jwks_url`, whose tokens carry their own `role` claim.
     """
     is_overdue: bool = False
+
+
+def _verified_domain(claims: dict[str, Any]) -> str:
+    """Return the domain of the e-mail address that the issuer has verified, or an empty text."""
+    # Apple and Cognito send the text "true".
+    if claims.get("email_verified") not in (True, "true"):
+        return ""
+    found = re.fullmatch(r".+@([\w.-]+)", str(claims.get("email")))
+    return found[1].lower() if found else ""
 
 
 def _is_anonymous_session(claims: dict[str, Any]) -> bool:

@@ -1,4 +1,4 @@
-"""The API's cache of database metadata: functions, roles, error codes and limits.
+"""The API's cache of database metadata: functions, roles, error codes, limits and branding.
 
 A reload builds a new copy and swaps it in with one assignment, so requests never wait for it.
 """
@@ -11,6 +11,7 @@ from itertools import groupby
 
 import asyncpg
 
+from api.catalogue.branding import Branding
 from api.catalogue.costs import Cost
 from api.catalogue.functions import SCHEMA as SCHEMA
 from api.catalogue.functions import Endpoint, Function
@@ -143,6 +144,7 @@ _LIMITS = """
 select class, subject, api_key_id::text, amount, window_s, is_hard from core.rate_limits
 """
 _ERRORS = "select code, http_status, message, hint from core.error_codes"
+_BRANDING = "select name, logo_64, logo_192, logo_512 from core.branding"
 
 Endpoints = dict[str, dict[str, Endpoint]]
 """Endpoints by schema, then by function name or view path."""
@@ -179,6 +181,7 @@ class Contents:
     """The endpoint class of each path that is not an RPC function, such as `/auth/sign-in`, from
     `core.endpoints`.
     """
+    branding: Branding = field(default_factory=Branding)
 
     def has_view(self, path: str) -> bool:
         """Return whether a view is served at this path."""
@@ -204,6 +207,10 @@ class Catalogue:
     def has_view(self, path: str) -> bool:
         """Return whether a view is served at this path. False before the first load."""
         return self._contents is not None and self._contents.has_view(path)
+
+    def branding(self) -> Branding:
+        """Return the service's name and logo, or the installed ones before the first load."""
+        return self._contents.branding if self._contents else Branding()
 
     @property
     def contents(self) -> Contents:
@@ -272,7 +279,7 @@ class Catalogue:
     async def _read(self) -> None:
         self._tried_at = time.monotonic()
         try:
-            [[served]] = await self._servers.fetch_all((_SETTINGS,))
+            [served], branding = await self._servers.fetch_all((_SETTINGS,), (_BRANDING,))
             found = await self._servers.fetch_all(
                 *((_FUNCTIONS, served["schemas"]), (_VIEWS, served["schemas"]), (_ROLES,)),
                 *((_ERRORS,), (_CLASSES,), (_LIMITS,), (_PATHS,)),
@@ -307,6 +314,7 @@ class Catalogue:
             priority_classes=frozenset(row["class"] for row in classes if row["is_priority"]),
             policies=by_class(limits),
             path_classes={row["endpoint"]: row["class"] for row in paths},
+            branding=Branding(*branding[0]) if branding else Branding(),
         )
 
 

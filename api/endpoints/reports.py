@@ -14,7 +14,7 @@ from api.rpc.call import Dispatcher
 from api.shared.errors import RequestError
 
 # Sandbox HTML reports. They share our origin, so a script in one could act as the user.
-_POLICY = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
+_POLICY = "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox"
 _DOWNLOADED = "select tasks.note_access_used('export', $1)"
 _TIMEOUT = 2.0
 

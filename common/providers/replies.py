@@ -4,6 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from common.languages import DEFAULT_NAME
+
 
 def template_of(answer: Mapping[str, Any]) -> str:
     """Return the name of the message template for an answer."""
@@ -17,5 +19,5 @@ def filled(body: str, answer: Mapping[str, Any]) -> str:
     Inserted values are not scanned for further placeholders.
     """
     body = answer.get("body", body)
-    values = {"from_name": answer.get("from_name") or "Safe Route", "link": answer.get("link", "")}
+    values = {"from_name": answer.get("from_name") or DEFAULT_NAME, "link": answer.get("link", "")}
     return re.sub(r"\{(from_name|link)\}", lambda found: values[found[1]], body)

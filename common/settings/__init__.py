@@ -192,7 +192,8 @@ class Settings(FileSettings, BackupSettings, ProcessSettings, OwnServers, Provid
         default=(),
         description="OpenID Connect providers whose people may use the API, as JSON: "
         '`[{"issuer": "https://...", "audience": "...", "jwks_url": "https://..."}]`. '
-        "`audience` may be a list. `jwks_url` and `allow_anonymous` are optional.",
+        "`audience` may be a list. `jwks_url`, `allow_anonymous` and `allow_sign_up` are "
+        "optional.",
     )
 
     trusted_proxies: str = Field(

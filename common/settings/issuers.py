@@ -30,6 +30,8 @@ class OidcIssuer(BaseModel, frozen=True, extra="forbid"):
     """The URL of the provider's public keys. If None, it is looked up by OIDC discovery."""
     allow_anonymous: bool = False
     """Whether users who signed in anonymously at the provider count as full accounts."""
+    allow_sign_up: bool = False
+    """Whether all the provider's users get accounts, even if sign-ups are closed or limited."""
 
     @property
     def audiences(self) -> tuple[str, ...]:
@@ -40,19 +42,20 @@ class OidcIssuer(BaseModel, frozen=True, extra="forbid"):
 def merged(issuers: Iterable[OidcIssuer]) -> tuple[OidcIssuer, ...]:
     """Merge entries that name the same issuer into one entry with all of their audiences.
 
-    Raises ValueError if such entries differ in `jwks_url` or `allow_anonymous`.
+    Raises ValueError if such entries differ in anything else.
     """
     found: dict[str, OidcIssuer] = {}
     for entry in issuers:
         first = found.get(entry.issuer)
         if first is None:
             found[entry.issuer] = entry
-        elif (first.jwks_url, first.allow_anonymous) == (entry.jwks_url, entry.allow_anonymous):
+        elif first.model_dump(exclude={"audience"}) == entry.model_dump(exclude={"audience"}):
             audiences = first.audiences + entry.audiences
             found[entry.issuer] = first.model_copy(update={"audience": audiences})
         else:
             raise ValueError(
-                f"{entry.issuer} is named twice, with different jwks_url or allow_anonymous"
+                f"{entry.issuer} is named twice, with different jwks_url, allow_anonymous or "
+                "allow_sign_up"
             )
     return tuple(found.values())
 

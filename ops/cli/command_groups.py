@@ -26,6 +26,7 @@ TASKS = {
         ),
         "run": Entry("deployment.run:run", "Run one program, or all, in the foreground."),
         "roll": Entry("deployment.roll_command:roll", "Restart the processes one after another."),
+        "site": Entry("site.command:app", "Set the name and the logo, and who may sign up."),
         "demo": Entry("cli.demo.command:app", "Load a made-up city, and play walks in it."),
     },
     "Load data": {

@@ -58,7 +58,8 @@ _REASONS = {
         GET /, GET /.well-known/jwks.json, GET /manual/{name:path}, GET /service-worker.js,
         GET /web/{version}/{name:path}, GET /docs, GET /docs.css, GET /docs.js, GET /alert,
         GET /check-in, GET /contact, GET /contacts, GET /operate, GET /report, GET /settings,
-        GET /safety, GET /walk, GET /watch, GET /operate/redis, GET /docs/openapi.json
+        GET /safety, GET /walk, GET /watch, GET /operate/redis, GET /docs/openapi.json,
+        GET /app.webmanifest, GET /web/{version}/logo-{size:int}.png
     """,
 }
 EXEMPT = {name.strip(): why for why, names in _REASONS.items() for name in names.split(",")}

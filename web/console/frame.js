@@ -111,7 +111,7 @@ function drawWalkBar() {
 
 export function begin() {
   translate();
-  document.title = `${t("title")} · Safe Route`;
+  document.title = `${t("title")} · ${t("service")}`;
   byId("alone").hidden = true;
   onPerson((who) => say(byId("account"), t(who ? "sign_out" : "sign_in")));
   byId("account").onclick = async () => ((await person()) ? askToSignOut() : signedIn(""));

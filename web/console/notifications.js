@@ -3,6 +3,7 @@
 // that the walker is fine) if the notification's button is pressed.
 
 import { rpc } from "./call.js";
+import { sender } from "./sender.js";
 import { mayMakeSound } from "./silence.js";
 import { read } from "./store.js";
 
@@ -19,7 +20,7 @@ export async function showNotification({ title, body, id, event, link = event?.l
   const isCalm = isAboutContact || (event?.type === "alert" && CALM_EVENTS.includes(event.event));
   const words = isWarning ? await read("push-words") : null;
   const isSilent = !(await mayMakeSound());
-  await worker.registration.showNotification(title || "Safe Route", {
+  await worker.registration.showNotification(title || sender.name, {
     body,
     // All warnings use the same tag, so that a new warning replaces the previous one. `renotify` makes the replacement sound and vibrate
     // too.
@@ -28,7 +29,7 @@ export async function showNotification({ title, body, id, event, link = event?.l
     requireInteraction: true,
     silent: isSilent || null,
     vibrate: isCalm || isSilent ? undefined : [400, 200, 400, 200, 400],
-    icon: new URL("./icon-192.png", import.meta.url).href,
+    icon: sender.icon,
     // A check-in does not answer an alarm, the end of a watch or "Are you home?", so those notifications only open their page.
     actions:
       words && link && !["alarm", "ended"].includes(event.event) && event.reason !== "overdue"

@@ -3,6 +3,7 @@
 
 import { api } from "./call.js";
 import { noteCode } from "./codes.js";
+import { sender } from "./sender.js";
 import { mayMakeSound } from "./silence.js";
 import { read, values, write } from "./store.js";
 
@@ -59,7 +60,7 @@ async function onRefused({ walk, given, person }, { status, code, message, detai
   const body = registration && (await read("push-words"))?.endRefused;
   if (body) {
     const silent = (await mayMakeSound()) ? null : true;
-    await registration.showNotification("Safe Route", { body, requireInteraction: true, silent }).catch(() => null);
+    await registration.showNotification(sender.name, { body, icon: sender.icon, requireInteraction: true, silent }).catch(() => null);
   }
 }
 

@@ -62,7 +62,7 @@ export function reason(error) {
     return t(`no_way_${error.argument}`);
   }
   if (has(`error_${error.code}`)) {
-    return t(`error_${error.code}`);
+    return t(`error_${error.code}`, { details: error.details });
   }
   return error.status === 401 ? t("signed_out") : [error.message, error.hint].filter(Boolean).join(" ");
 }

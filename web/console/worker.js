@@ -3,11 +3,13 @@
 import { api } from "./call.js";
 import { answerNotification, showNotification } from "./notifications.js";
 import { outbox } from "./outbox.js";
+import { sender } from "./sender.js";
 
 const [, version] = /\/web\/(\w+)\//.exec(import.meta.url);
 
-// `kept` are the pages and scripts that must be there.
-export function serve(kept) {
+// `kept` are the pages and scripts that must be there. `branding` has the name and the icon of notifications.
+export function serve(kept, branding) {
+  Object.assign(sender, branding);
   // The browser stops an idle worker at any moment, so it sends the queue only during a sync event.
   api.close();
   addEventListener("install", (event) => {

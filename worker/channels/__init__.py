@@ -69,6 +69,8 @@ class Message:
     """True for calls for help and warnings, but not for the news that an alert has ended."""
     has_fallback: bool = False
     """True if another provider is tried should this one fail."""
+    sender_name: str | None = None
+    """The service's name, for the From header of an e-mail."""
 
     @property
     def is_hurried(self) -> bool:

@@ -3,7 +3,7 @@
 import logging
 import re
 import smtplib
-from email.headerregistry import BaseHeader, HeaderRegistry
+from email.headerregistry import Address, BaseHeader, HeaderRegistry
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime, parseaddr
@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 import idna
 
+from common.languages import DEFAULT_NAME
 from common.providers import smtp, smtp_refusals
 from common.providers.providers_file import MailServer
 from common.providers.smtp_refusals import Cause
@@ -94,7 +95,7 @@ class Mail:
             self._host = f"{self._url.hostname or 'localhost'}:{smtp.port(self._url)}"
         except ValueError:
             raise RefusedError(f"the port of {self._setting} is not a number") from None
-        address = parseaddr(mail_from)[1]
+        self._own_name, address = parseaddr(mail_from)
         if "@" not in address:
             raise RefusedError("SAFEROUTE_MAIL_FROM must contain an e-mail address")
         self._sender = _deliverable(address)
@@ -173,7 +174,7 @@ class Mail:
         detect duplicates.
         """
         mail = EmailMessage(policy=_POLICY)
-        mail["From"] = self._from
+        mail["From"] = self._named_sender(message.sender_name)
         mail["To"] = recipient
         mail["Subject"] = message.subject
         mail["Date"] = format_datetime(message.queued_at)
@@ -184,6 +185,13 @@ class Mail:
         # Set this header after `set_content`, which removes all Content-* headers.
         mail["Content-Language"] = message.language
         return mail
+
+    def _named_sender(self, service: str | None) -> str:
+        """Return the sender under the service's name, unless its setting has a name of its own."""
+        if service in (None, DEFAULT_NAME) or self._own_name not in ("", DEFAULT_NAME):
+            return self._from
+        local, _, domain = self._sender.rpartition("@")
+        return str(Address(service, local, domain))
 
 
 def _deliverable(address: str) -> str:

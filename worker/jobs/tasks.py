@@ -241,6 +241,7 @@ def _message(claim: Mapping[str, Any]) -> Message:
         subject=subject,
         text=text,
         one_way_text=one_way,
+        sender_name=template.get("sender_name"),
         idempotency_key=claim["idempotency_key"],
         queued_at=datetime.fromisoformat(claim["queued_at"]),
         # `is_alarm` is true for messages about alerts and watched walks. They are recognised by the

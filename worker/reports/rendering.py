@@ -1,6 +1,7 @@
 """Renders a walk as a printable page or a GPX file, from the result of `tasks.report_facts`."""
 
 from datetime import UTC, datetime
+from html import escape
 from math import hypot
 from pathlib import Path
 from typing import Any
@@ -63,7 +64,7 @@ def gpx(facts: Facts) -> str:
     Times are in UTC, whatever the database's time zone. The track's name has the city's local date.
     """
     file = GPX()
-    file.creator = "Safe Route"
+    file.creator = escape(facts["service"])  # gpxpy does not escape attributes.
     file.time = _utc(facts["first_point_at"])
     day = _local(facts["first_point_at"], ZoneInfo(facts["time_zone"]), "%Y-%m-%d")
     track = GPXTrack(name=f"Walk of {day}")

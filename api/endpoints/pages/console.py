@@ -13,6 +13,8 @@ rendered with its texts, and loads its files from `/web/`. Walkers' pages extend
 import json
 import re
 from base64 import b64encode
+from collections.abc import Callable
+from functools import lru_cache
 from hashlib import sha256
 from urllib.parse import urlsplit
 
@@ -21,6 +23,8 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, Response
 from starlette.routing import Route
 
+from api.catalogue.branding import Branding
+from api.endpoints.pages import icons
 from api.endpoints.pages.encoded_links import EncodedLinks
 from api.endpoints.pages.files import FOLDER, WebFiles, web_files
 from common import languages
@@ -48,8 +52,12 @@ def pages(
     *,
     terms_url: str | None = None,
     privacy_url: str | None = None,
+    branding: Callable[[], Branding] = Branding,
 ) -> list[Route]:
-    """Read the files and return the routes. Pages with a map may load the operator's map style."""
+    """Read the files and return the routes. Pages with a map may load the operator's map style.
+
+    `branding` returns the present name and logo. A page is rendered again when they have changed.
+    """
     outside = ""
     if map_style_url:
         style = urlsplit(map_style_url)
@@ -57,7 +65,11 @@ def pages(
         outside = "".join(f" {origin}" for origin in origins)
     files = web_files()
     templates = Environment(
-        loader=FileSystemLoader(FOLDER), autoescape=True, undefined=StrictUndefined
+        loader=FileSystemLoader(FOLDER),
+        autoescape=True,
+        undefined=StrictUndefined,
+        # An upgrade replaces the files, and this process must keep those that fit its scripts.
+        auto_reload=False,
     )
     templates.policies["json.dumps_kwargs"] = {"ensure_ascii": False}
     templates.globals.update(file=files.address, modules=files.modules, push_key=push_key)
@@ -65,44 +77,68 @@ def pages(
     templates.globals.update(languages=languages.read("language"))
     return [
         EncodedLinks((*NAMES, *CONSOLE)),
-        *(_page(name, _render(templates, name), outside) for name in (*NAMES, *CONSOLE)),
-        _service_worker(files),
+        *(_page(templates, name, outside, branding) for name in (*NAMES, *CONSOLE)),
+        _service_worker(files, branding),
+        *icons.routes(branding),
         files.route(),
     ]
 
 
-def _page(name: str, page: str, outside: str) -> Route:
-    headers = {
-        "content-security-policy": _policy(page, outside if name in _WITH_MAP else ""),
-        "referrer-policy": "no-referrer",
-        "x-content-type-options": "nosniff",
-        "x-frame-options": "DENY",
-        "cache-control": "no-cache",
-    }
+def _page(
+    templates: Environment, name: str, outside: str, current: Callable[[], Branding]
+) -> Route:
+    @lru_cache(maxsize=1)
+    def rendered(branding: Branding) -> tuple[str, dict[str, str]]:
+        page = _render(templates, name, branding)
+        return page, {
+            "content-security-policy": _policy(page, outside if name in _WITH_MAP else ""),
+            "referrer-policy": "no-referrer",
+            "x-content-type-options": "nosniff",
+            "x-frame-options": "DENY",
+            "cache-control": "no-cache",
+        }
 
     async def answer(_request: Request) -> Response:
+        page, headers = rendered(current())
         return HTMLResponse(page, headers=headers)
 
+    rendered(current())  # Read and compile the templates now, and not during a request.
     return Route(f"/{name}", answer)
 
 
-def _render(templates: Environment, name: str) -> str:
+def _render(templates: Environment, name: str, branding: Branding) -> str:
     """Render the page `name` with its texts in all its languages."""
-    words = texts(name)
+    words = texts(name, branding.name)
     # The notice for browsers without JavaScript must be in the HTML, so take it out of the texts
     # that the script gets.
     alone = {language: page_words.pop("without_script") for language, page_words in words.items()}
-    page = templates.get_template(f"{name}.html")
-    return page.render(name=name, texts=words, en=words["en"], alone=alone)
+    return templates.get_template(f"{name}.html").render(
+        name=name,
+        texts=words,
+        en=words["en"],
+        alone=alone,
+        logo=branding.inline_logo,
+        tab_icon=icons.tab_icon(branding),
+        touch_icon=icons.icon(branding, 192),
+    )
 
 
-def texts(name: str) -> dict[str, dict[str, str]]:
-    """Return a page's texts by language, including those that it shares with other pages."""
+def texts(name: str, service: str = languages.DEFAULT_NAME) -> dict[str, dict[str, str]]:
+    """Return a page's texts by language, including those that it shares with other pages.
+
+    They call the service by the name `service`, which is also the text of that key.
+    """
     found = languages.read("pages")
     if name == "operate":
         found = {"en": found["en"] | {name: _OPERATE}}
+    tables = ("shared", "console", name) if name in CONSOLE else ("shared", name)
     return {
-        code: each["shared"] | (each["console"] if name in CONSOLE else {}) | each[name]
+        code: {
+            key: text.replace(languages.DEFAULT_NAME, service)
+            for table in tables
+            for key, text in each[table].items()
+        }
+        | {"service": service}
         for code, each in found.items()
     }
 
@@ -128,14 +164,18 @@ def _csp_sources(page: str, tag: str) -> str:
     return f"'self' 'sha256-{digest}' 'unsafe-inline'"
 
 
-def _service_worker(files: WebFiles) -> Route:
+def _service_worker(files: WebFiles, current: Callable[[], Branding]) -> Route:
     """Return the service worker's route. It is at the root so that its scope covers all pages."""
     shared = map(files.address, ("look.css", "taps.js", "focus.js", "recheck.js"))
-    kept = [*(f"/{name}" for name in CONSOLE), *shared, *files.of("console")]
+    kept = [*(f"/{name}" for name in CONSOLE), *shared, *files.of("console"), icons.MANIFEST]
     worker = files.address("console/worker.js")
-    script = f'import {{ serve }} from "{worker}";\nserve({json.dumps(kept)});\n'
 
     async def answer(_request: Request) -> Response:
+        # A new name or logo changes the script, so browsers also renew the pages that they keep.
+        branding = current()
+        sender = {"name": branding.name, "icon": icons.icon(branding, 192)}
+        arguments = f"{json.dumps(kept)}, {json.dumps(sender)}"
+        script = f'import {{ serve }} from "{worker}";\nserve({arguments});\n'
         headers = {"cache-control": "no-cache", "x-content-type-options": "nosniff"}
         return Response(script, headers=headers, media_type="text/javascript")
 

@@ -27,7 +27,6 @@ TYPES = {
     ".mjs": "text/javascript; charset=utf-8",
     ".png": "image/png",
     ".svg": "image/svg+xml",
-    ".webmanifest": "application/manifest+json",
 }
 _NOT_SERVED = {"api-page", "manual", "node_modules", "playground"}
 CACHE_FOREVER = "public, max-age=31536000, immutable"

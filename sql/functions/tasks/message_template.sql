@@ -2,7 +2,13 @@ create or replace function tasks.message_template(p_template text, p_channel tex
 language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.message_template(message_template.p_template, message_template.p_channel, message_template.p_language)
+select json_build_object(
+    'subject', core.with_service_name(t.found ->> 'subject', s.name),
+    'body', core.with_service_name(t.found ->> 'body', s.name)
+)
+from core.message_template(p_template, p_channel, p_language) as t (found)
+cross join core.service_name() as s (name)
+where t.found is not null
 $$;
 
 comment on function tasks.message_template(text, text, text) is

@@ -30,6 +30,7 @@ _RELABEL = """
 update core.message_templates set body = regexp_replace(body, '^Safe Route ?: ', %s)
 where channel = 'sms'
 """
+_RENAME = "update core.branding set name = %s"
 _TEXT = """
 select core.message_text(
     %s, 'sms', %s, '+442079460100', '112', p_advice => 'read_quoted_words', p_has_notice => %s,
@@ -61,11 +62,17 @@ def is_cry(db, text: str) -> bool:
     return db.execute(query, [text]).fetchone()[0]
 
 
-@pytest.mark.parametrize("label", LABELS)
-def test_a_reaction_is_no_cry_but_her_words_beside_it_are(shared_db, label: str) -> None:
+@pytest.mark.parametrize(
+    ("change", "label"),
+    [
+        *(pytest.param(_RELABEL, label, id=label) for label in LABELS),
+        *(pytest.param(_RENAME, name, id=name) for name in ("SOS", "St. Mary\u2019s SOS Sûreté")),
+    ],
+)
+def test_a_reaction_is_no_cry_but_her_words_beside_it_are(shared_db, change, label: str) -> None:
     wrong = []
     with shared_db.transaction(force_rollback=True):
-        shared_db.execute(_RELABEL, [label])
+        shared_db.execute(change, [label])
         for language in languages.read("messages"):
             alert = sms(shared_db, "alert_sos", language)
             for ours in (alert, sms(shared_db, "wrote_after_end", language, has_notice=False)):

@@ -106,6 +106,17 @@ class Page(HTMLParser):
         return [attributes.get("class") or "" for name, attributes in self.tags if name == tag]
 
 
+def test_a_report_has_the_services_name_and_logo(walked: psycopg.Connection) -> None:
+    walked.execute(
+        "update core.branding set name = '<b>A&B', logo_64 = '', logo_192 = 'PNG', logo_512 = ''"
+    )
+    facts = facts_of(walked, "journey_report")
+    page = Page(rendering.page(facts))
+    assert "<b>A&B is not an emergency service" in page.text
+    assert ("img", {"src": "data:image/png;base64,UE5H", "alt": ""}) in page.tags
+    assert gpxpy.parse(rendering.gpx(facts)).creator == "<b>A&B"
+
+
 def test_the_page_shows_the_walk_on_its_streets(walked: psycopg.Connection) -> None:
     page = Page(rendering.page(facts_of(walked, "journey_report")))
     assert "Gridton" in page.text

@@ -116,6 +116,7 @@ async def test_an_external_token_maps_to_a_user_id_derived_from_its_issuer_and_s
         "sub": str(person),
         "iss": f"{provider.url}/a",
         "exp": claimed["exp"],
+        "sign_up_domain": "",
     }
     elsewhere = signed(claims(provider, iss=f"{provider.url}/b"), OTHER)
     assert (await tokens.caller(elsewhere)).user_id != str(person)

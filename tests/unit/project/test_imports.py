@@ -32,7 +32,7 @@ LAYERS = {
     " monitoring live app __main__",
     "common": "system repair json_depth browser_libraries languages settings security redis"
     " heartbeat providers graphs manual markdown node_order",
-    "ops": "shared servers database people loading deployment ai plan numbering cli command",
+    "ops": "shared servers database people site loading deployment ai plan numbering cli command",
     "worker": "runtime app outside channels models analyses reports jobs monitoring crime_names"
     " __main__",
 }

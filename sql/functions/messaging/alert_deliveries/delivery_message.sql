@@ -34,7 +34,8 @@ begin
             p_has_quotes => p_facts ? 'quotes'
         ),
         'parameters', json_build_object(
-            'from_name', coalesce(p_delivery.from_name, 'Safe Route'), 'link', v_link, 'note', p_facts -> 'note',
+            'from_name', coalesce(p_delivery.from_name, core.service_name()),
+            'link', v_link, 'note', p_facts -> 'note',
             'note_at', case
                 when p_facts ->> 'note' = p_alert.message and core.is_late((p_facts ->> 'note_at')::timestamptz, now())
                     then p_facts -> 'note_at'

@@ -11,7 +11,8 @@ begin
     if p_channel <> 'sms' then
         return 1;
     end if;
-    v_text := coalesce(p_parameters ->> 'body', core.message_template(p_template, p_channel, p_language) ->> 'body', '');
+    v_text := core.message_template(p_template, p_channel, p_language) ->> 'body';
+    v_text := coalesce(p_parameters ->> 'body', core.with_service_name(v_text, core.service_name()), '');
     for v_parameter in select p.key, p.value from jsonb_each_text(p_parameters) as p where p.value is not null loop
         v_text := replace(v_text, '{' || v_parameter.key || '}', v_parameter.value);
     end loop;

@@ -22,8 +22,7 @@ begin
         select t.id, t.has_name_first, p.piece, row_number() over (partition by t.id order by p.n) as place
         from (
             select row_number() over () as id, m.body, starts_with(m.body, '{') as has_name_first
-            from core.message_templates as m
-            where m.channel = 'sms'
+            from core.our_sms_texts() as m
         ) as t
         cross join string_to_table(
             replace(replace(replace(replace(t.body, '{', e'\n{'), '}', e'}\n'), '. ', e'.\n'), ': ', e':\n'), e'\n'
@@ -69,5 +68,5 @@ $$;
 
 comment on function core.our_quotations(text) is
 'Returns the quotations in a reply that are one of our SMS, or the start of one, inner ones first. It knows them only '
-'by core.message_templates, so an operator may change our name and our words.';
+'by core.our_sms_texts, so an operator may change our name and our words.';
 grant execute on function core.our_quotations(text) to saferoute_tasks;

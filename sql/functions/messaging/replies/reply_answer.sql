@@ -22,6 +22,9 @@ begin
         p_channel, p_answer ->> 'language', null, p_answer ->> 'emergency_number', p_answer -> 'omits_request' = 'true',
         p_answer ->> 'advice', p_answer ? 'has_notice'
     ) -> 'body'));
+    if p_answer ->> 'from_name' is null and strpos(p_answer ->> 'body', '{from_name}') > 0 then
+        p_answer['from_name'] := to_jsonb(core.service_name());
+    end if;
     return p_answer - '{emergency_number,omits_request,advice,has_notice,closes_by_link}'::text[];
 end
 $$;

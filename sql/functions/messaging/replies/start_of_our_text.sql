@@ -14,8 +14,7 @@ from (
         m.body,
         split_part(m.body, '{', 1) as head,
         split_part(split_part(split_part(m.body, '}', 2), '{', 1), e'\n', 1) as sentence
-    from core.message_templates as m
-    where m.channel = 'sms'
+    from core.our_sms_texts() as m
 ) as t
 cross join lateral (
     select f.found_at, f.found_at - length(l.line) as line_at, l.line

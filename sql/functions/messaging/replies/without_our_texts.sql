@@ -16,12 +16,12 @@ begin
             ) as stop
         into v_ours
         from (
-            select distinct v.body, v.is_whole from core.message_templates as m
+            select distinct v.body, v.is_whole from core.our_sms_texts() as m
             -- A text may lack our name, or have one that we no longer use, or spell it without its accents.
             cross join lateral (
                 values (m.body, true), (ltrim(substr(m.body, strpos(m.body, '}') + 1), e' ,.\n'), false)
             ) as v (body, is_whole)
-            where m.channel = 'sms' and v.body <> '' and not starts_with(v.body, '{')
+            where v.body <> '' and not starts_with(v.body, '{')
                 and strpos(p_text, split_part(left(v.body, 11), '{', 1)) > 0
         ) as t
         cross join strpos(p_text, split_part(left(t.body, 11), '{', 1)) as b (start)

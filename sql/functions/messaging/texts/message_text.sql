@@ -9,6 +9,7 @@ as $$
 declare
     v_text constant json := core.message_template(p_template, p_channel, p_language);
     v_body text := v_text ->> 'body';
+    v_name constant text := core.service_name();
     v_one_way text;
     v_channel record;
     v_phrase core.reply_requests;
@@ -43,8 +44,12 @@ begin
             when v_channel.texts_of = 'voice' and v_text ->> 'body' ~ '\m1\M' then 'keys_in_outage'
         end, 'sms', p_language) ->> 'body'));
     end if;
+    -- The name goes in last. Otherwise the dot of "St. Mary's" would end the first sentence.
     if v_channel.texts_of <> 'sms' then
-        return json_build_object('subject', v_text ->> 'subject', 'body', v_body);
+        return json_build_object(
+            'subject', core.with_service_name(v_text ->> 'subject', v_name),
+            'body', core.with_service_name(v_body, v_name), 'sender_name', v_name
+        );
     end if;
     v_one_way := v_body;
     -- Begin with the longest phrase, because it may contain a shorter one.
@@ -60,11 +65,12 @@ begin
         v_body := v_one_way;
     end if;
     return json_build_object(
-        'subject', v_text ->> 'subject', 'body', rtrim(v_body, e' \n'), 'one_way_body', rtrim(v_one_way, e' \n')
+        'subject', v_text ->> 'subject', 'body', core.with_service_name(rtrim(v_body, e' \n'), v_name),
+        'one_way_body', core.with_service_name(rtrim(v_one_way, e' \n'), v_name)
     );
 end
 $$;
 
 comment on function core.message_text(text, text, text, text, text, boolean, text, boolean, boolean) is
-'Returns the template for one recipient, like core.message_template, with the emergency number unless that is null. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none, or with p_omits_request. The template p_advice follows the first sentence, and with p_has_quotes the line {quotes} is added. Without p_has_notice, an SMS does not say that we are no emergency service. An SMS also has one_way_body, which the worker sends instead if the provider takes no replies.';
+'Returns the template for one recipient, like core.message_template, under the service''s name, and with the emergency number unless that is null. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none, or with p_omits_request. The template p_advice follows the first sentence, and with p_has_quotes the line {quotes} is added. Without p_has_notice, an SMS does not say that we are no emergency service. An SMS also has one_way_body, which the worker sends instead if the provider takes no replies.';
 grant execute on function core.message_text(text, text, text, text, text, boolean, text, boolean, boolean) to saferoute_tasks;

@@ -12,6 +12,11 @@ declare
     v_template text := p_purpose;
     v_parameters jsonb := jsonb_build_object('code', v_code, 'expires_at', v_expires_at);
 begin
+    if p_purpose = 'sign_up' then
+        perform core.check_sign_up(p_address);
+    elsif p_purpose = 'verify' and p_channel = 'email' then
+        perform core.check_email_change(p_user_id, p_address);
+    end if;
     select u.* into v_user from core.users as u where u.phone = p_address or u.email = p_address;
     -- If the address has no account, still send a message, but without a code. The API response is then the same either
     -- way, so a caller cannot find out which addresses have accounts.
@@ -41,6 +46,6 @@ end
 $$;
 
 comment on function auth.request_code(text, text, text, text, uuid) is
-'Sends a one-time code to an address, replacing the previous code. p_purpose is sign_up, reset_password or verify. Raises SR046 if a sending limit rejects the message. A password reset for an address without an account sends a message that says so, without a code. p_user_id is the signed-in user, or null. The API calls it for POST /auth/codes.';
+'Sends a one-time code to an address, replacing the previous code. p_purpose is sign_up, reset_password or verify. Raises SR046 if a sending limit rejects the message, and SR055 to SR057 if core.sign_ups refuses the address. A password reset for an address without an account sends a message that says so, without a code. p_user_id is the signed-in user, or null. The API calls it for POST /auth/codes.';
 alter function auth.request_code(text, text, text, text, uuid) owner to saferoute_auth;
 grant execute on function auth.request_code(text, text, text, text, uuid) to authenticator;

@@ -9,6 +9,7 @@ begin
         refusal := 'SR042';
         return;
     end if;
+    perform core.check_sign_up(p_address);
     insert into core.users as u (
         user_id, phone, phone_verified_at, email, email_verified_at, password_hash, language
     )
@@ -29,6 +30,6 @@ end
 $$;
 
 comment on function auth.sign_up(text, text, text, text, text) is
-'Creates an account for the address that received the one-time code. Returns the user_id, or an error code in the column "refusal". SR042 means that the code is wrong, which counts as a failed attempt. SR043 means that the address already has an account. Only a caller with the right code can get SR043. The API calls it for POST /auth/sign-up.';
+'Creates an account for the address that received the one-time code. Returns the user_id, or an error code in the column "refusal". SR042 means that the code is wrong, which counts as a failed attempt. SR043 means that the address already has an account. Only a caller with the right code can get SR043. Raises SR055 or SR056 if core.sign_ups refuses the address. The API calls it for POST /auth/sign-up.';
 alter function auth.sign_up(text, text, text, text, text) owner to saferoute_auth;
 grant execute on function auth.sign_up(text, text, text, text, text) to authenticator;

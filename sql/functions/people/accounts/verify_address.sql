@@ -27,6 +27,7 @@ begin
         v_user.phone := p_address;
         v_user.phone_verified_at := v_verified_at;
     else
+        perform core.check_email_change(p_user_id, p_address);
         v_user.email := p_address;
         v_user.email_verified_at := v_verified_at;
     end if;

@@ -7,7 +7,9 @@ select json_build_object(
     'state', p_contact.state,
     'is_asked_again', coalesce(p_contact.state = 'accepted' and p_contact.times_asked > 0, false),
     'language', p_contact.language,
-    'statement', replace(w.statement, '{from_name}', core.plain_name(p_contact.from_name)),
+    'statement', replace(
+        core.with_service_name(w.statement, core.service_name()), '{from_name}', core.plain_name(p_contact.from_name)
+    ),
     'messengers', core.messengers_of(p_contact),
     'wording_version', w.version,
     'text_start_to', substring(p_contact.blocked_by from '^\+?[0-9]+$')

@@ -25,6 +25,8 @@ from (
     (2, 'saved_places', '{insert,update,delete}', null, null),
     (2, 'trackers', '{insert,update,delete}', null, null),
     (2, 'retention_choice', '{update}', null, null),
+    (2, 'branding', '{update}', null, null),
+    (2, 'sign_ups', '{update}', null, null),
     (2, 'partition_archives', '{delete}', 'bookkeeping', 'true'),
     (2, 'inboxes', null, 'bookkeeping', 'true'),
     (2, 'outbound_messages', null, 'bookkeeping', 'coalesce(sent_at, not_after, created_at) > $1'),

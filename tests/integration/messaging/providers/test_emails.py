@@ -3,6 +3,7 @@
 import re
 import ssl
 import subprocess
+from email.utils import getaddresses
 
 import pytest
 from pydantic import SecretStr
@@ -27,6 +28,18 @@ def test_an_email_arrives_as_it_was_written(stand_ins, channels) -> None:
     assert headers["Message-ID"] == sent.provider_id
     assert headers["From"] == "Safe Route <alerts@saferoute.example>"
     assert (headers["Content-Language"], headers["Auto-Submitted"]) == ("pt", "auto-generated")
+
+
+@pytest.mark.parametrize(
+    ("setting", "shown"),
+    [("{}", None), ("Safe Route <{}>", None), ("Campus Security <{}>", "Campus Security")],
+)
+def test_the_sender_has_the_services_name_unless_it_has_its_own(stand_ins, setting, shown) -> None:
+    name, address = 'Zoë\'s "Walks", <a@b.org>', "alerts@saferoute.example"
+    channels = channels_of(settings_of(stand_ins, mail_from=setting.format(address)))
+    channels.send(a_message("email", MAILBOX, sender_name=name))
+    [record] = stand_ins.recorder.records("email")
+    assert getaddresses([record["headers"]["From"]]) == [(shown or name, address)]
 
 
 def test_a_retried_email_has_the_same_headers_as_the_first_attempt(stand_ins, channels) -> None:

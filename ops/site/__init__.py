@@ -1,0 +1,1 @@
+"""`saferoute site`: the name, the logo, and who may sign up."""
