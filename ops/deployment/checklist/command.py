@@ -28,6 +28,10 @@ For details:
 
 def check(
     as_json: console.AsJson = False,
+    skip: Annotated[
+        list[str] | None,
+        typer.Option(metavar="PROBE", help="Do not run this probe, such as `public address`."),
+    ] = None,
     scheduled: Annotated[bool, typer.Option(hidden=True)] = False,  # for worker-beat
 ) -> None:
     """Check that people can rely on this installation, and exit with 1 if there is a problem.
@@ -43,7 +47,7 @@ def check(
     if scheduled:
         take_readings()
         return
-    found = findings()
+    found = findings(skip or ())
     if as_json:
         console.show([asdict(finding) for finding in found], as_json)
     else:

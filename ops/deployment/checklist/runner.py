@@ -3,7 +3,7 @@
 import socket
 import threading
 import time
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import Any, get_args
@@ -49,9 +49,9 @@ because a roll would leave them red. The database knows the programs by their he
 _AGAIN_S = 20
 
 
-def findings() -> list[Finding]:
-    """Run all probes, report their readings, and return the verdict with the worst last."""
-    results = run(_probes(), settings())
+def findings(skipped: Collection[str] = ()) -> list[Finding]:
+    """Run the probes, report their readings, and return the verdict with the worst last."""
+    results = run(_probes_but(skipped), settings())
     own = [each for found in results.values() for each in found]
     try:
         verdict.report(_readings(results))
@@ -75,8 +75,7 @@ def findings() -> list[Finding]:
 
 def take_readings() -> None:
     """Run the probes that are due, and report their readings. Raises psycopg.Error."""
-    skipped = verdict.fresh_probes() | _MOMENTARY | {redis_readings.PROBE}
-    due = {name: probe for name, probe in _probes().items() if name not in skipped}
+    due = _probes_but(verdict.fresh_probes() | _MOMENTARY | {redis_readings.PROBE})
     results = run(due, settings())
     # One lost packet or a restart must not wake the operator, so a failure has to repeat.
     again = {
@@ -117,8 +116,8 @@ def _readings(results: Mapping[str, Iterable[Result]]) -> list[dict[str, Any]]:
     ]
 
 
-def _probes() -> dict[str, Check]:
-    return {
+def _probes_but(skipped: Collection[str]) -> dict[str, Check]:
+    every: dict[str, Check] = {
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
         **_of_subjects({"server files": configuration.server_settings}),
         "public address": site.public_address,
@@ -150,6 +149,7 @@ def _probes() -> dict[str, Check]:
         **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
         "processes": _of_subjects({"availability": operation.processes})["availability"],
     }
+    return {name: probe for name, probe in every.items() if name not in skipped}
 
 
 def run(
