@@ -2,12 +2,15 @@ create or replace function core.service_concerns() returns table (concern text, 
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    -- These are one user's own server, or no alert depends on them. Their failure must not wake the operator.
+    v_can_wait constant text[] := '{webhook,web_push,osrm,valhalla,graphhopper,google_routes}'::text[]
+        || array(select m.provider from core.ai_models as m);
 begin
     return query
-    -- A webhook or a push address is one user's own server, so its failure is no reason to wake the operator.
     select
         'services',
-        case when o.state = 'down' and o.service not in ('webhook', 'web_push') then 'red' else 'yellow' end,
+        case when o.state = 'down' and o.service <> all(v_can_wait) then 'red' else 'yellow' end,
         format(
             '%s has failed since %s UTC: %s',
             o.service, to_char(o.failing_since at time zone 'UTC', 'YYYY-MM-DD HH24:MI'), o.error
