@@ -13,7 +13,6 @@ from common.system.paths import REPOSITORY
 from tests.support.command import saferoute
 from tests.support.stack import Stack
 from tests.support.tutorials import assert_shows, run
-from tests.support.waiting import eventually
 
 README = (REPOSITORY / "README.md").read_text()
 
@@ -25,22 +24,11 @@ def output_of(stack: Stack, command: str) -> str:
     return done.stdout
 
 
-def wait_for_standbys(stack: Stack) -> None:
-    with (
-        stack.connect("admin", "primary") as primary,
-        stack.connect("admin", "replica") as replica,
-        stack.connect("admin", "analysts") as analysts,
-    ):
-        written = primary.execute("select pg_current_wal_flush_lsn()").fetchone()
-        query, standbys = "select pg_last_wal_replay_lsn() >= %s", (replica, analysts)
-        eventually(lambda: all(each.execute(query, written).fetchone()[0] for each in standbys))
-
-
 @pytest.fixture(scope="module")
 def readme(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """The README with the installation's own port. Meanwhile the demo city is loaded."""
     output_of(stack, f"saferoute demo --directory {tmp_path_factory.mktemp('demo')}")
-    wait_for_standbys(stack)
+    stack.wait_for_standbys()
     yield README.replace(":18000", f":{stack.ports[3]}")
     output_of(stack, "saferoute cities remove Wexbourne --yes")
 

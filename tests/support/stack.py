@@ -13,6 +13,7 @@ from ops.servers.processes import FURTHER_PORTS
 from tests.support.command import saferoute
 from tests.support.leftovers import remember_installation
 from tests.support.ports import free_port
+from tests.support.waiting import eventually
 
 REDIS = [f"redis-{number}" for number in range(1, 7)]
 WORKERS = [f"worker-{name}" for name in ("alarm-1", "alarm-2", "default", "bulk", "beat")]
@@ -91,6 +92,16 @@ class Stack:
 
     def connect(self, role: str, server: str) -> psycopg.Connection:
         return psycopg.connect(self.conninfo(role, server))
+
+    def wait_for_standbys(self) -> None:
+        with (
+            self.connect("admin", "primary") as primary,
+            self.connect("admin", "replica") as replica,
+            self.connect("admin", "analysts") as analysts,
+        ):
+            written = primary.execute("select pg_current_wal_flush_lsn()").fetchone()
+            query, standbys = "select pg_last_wal_replay_lsn() >= %s", (replica, analysts)
+            eventually(lambda: all(one.execute(query, written).fetchone()[0] for one in standbys))
 
     def redis(self, number: int) -> redis.Redis:
         """Connect to the Redis Cluster node with this number, from 1 to 6."""
