@@ -273,8 +273,8 @@ export function styleOf(colours, { streets, risk, incidents, base, local }, { wa
     sources.local = local;
   }
   const { shapes: localShapes = [], labels: localLabels = [] } = local ? localLayers(colours, time) : {};
-  // A help point lies above the routes, which often pass it.
-  const top = [...walkLayers(colours), ...localShapes, ...localLabels];
+  // These lie on top, because a route often passes a help point, and must hide neither it nor its hours.
+  const top = [...localShapes, ...localLabels];
   if (ownStyle) {
     // The operator has supplied a custom map style. Prefix its layer ids and source names, because
     // they may collide with ours.
@@ -285,8 +285,8 @@ export function styleOf(colours, { streets, risk, incidents, base, local }, { wa
     }));
     const theirSources = Object.fromEntries(Object.entries(ownStyle.sources).map(([name, source]) => [`own-${name}`, source]));
     const [ground, ...ours] = layers;
-    return { ...ownStyle, sources: { ...theirSources, ...sources }, layers: [ground, ...theirs, ...ours, ...top] };
+    return { ...ownStyle, sources: { ...theirSources, ...sources }, layers: [ground, ...theirs, ...ours, ...walkLayers(colours), ...top] };
   }
   const labels = [...(streets ? [streetNames(colours)] : []), ...(drawn?.labels ?? [])];
-  return { version: 8, sources, layers: [...layers, ...labels, ...top, KEEP_CLEAR] };
+  return { version: 8, sources, layers: [...layers, ...labels, ...walkLayers(colours), KEEP_CLEAR, ...top] };
 }

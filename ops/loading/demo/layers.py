@@ -11,7 +11,7 @@ CLOSED_NEAR = (-620, 420)
 """Metres from the centre. The place is off the routes that the manual shows."""
 _HELP_POINTS = (
     ((700, 60), "Taxi rank help point", "24/7"),
-    ((-760, 260), "Westfield safe haven", "Fr-Sa 20:00-04:00"),
+    ((-760, 232), "Westfield safe haven", "Fr-Sa 20:00-04:00"),
 )
 
 
