@@ -46,5 +46,5 @@ end
 $$;
 
 comment on function core.local_tile(integer, integer, integer) is
-'Returns an MVT tile with the ways that local layers close, and their help points. The tile is empty if there are none.';
+'Returns an MVT tile with the ways that local layers close, and their help points. It is empty if there are none.';
 grant execute on function core.local_tile(integer, integer, integer) to saferoute_api;
