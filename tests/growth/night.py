@@ -58,7 +58,7 @@ def play(town: MeteredTown, environment: dict[str, str], folder: Path) -> None:
     town.vacuum()
 
     town.scene = "at night"
-    assert "sent in the last hour" in command("check", "--json", codes=(0, 1))
+    assert "failed in the last hour" in command("check", "--json", codes=(0, 1))
     town.database.execute(_REMOVE_A_CRIME)
     town.run("tasks.has_new_crimes")
     command("refresh-risk")

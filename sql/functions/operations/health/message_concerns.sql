@@ -17,14 +17,14 @@ begin
         where d.queued_at > now() - interval '1 hour' and (d.sent_at is not null or d.error is not null)
             and d.channel <> 'live' and d.state <> 'cancelled'
     ),
-    
+
     marked as (
         select r.*, r.queued_at > coalesce(
             max(r.queued_at) filter (where not r.has_failed) over (partition by r.channel), '-infinity'
         ) as is_after_last_success
         from recent as r
     ),
-    
+
     channels as (
         select
             m.channel,
@@ -41,7 +41,7 @@ begin
         group by m.channel
         having bool_or(m.has_failed)
     )
-    
+
     select
         'messages', case when c.is_broken then 'red' else 'yellow' end,
         c.sentence || case when c.is_broken then ', and none was sent since.' else '.' end,

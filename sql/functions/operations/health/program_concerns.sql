@@ -40,6 +40,14 @@ begin
         (k.program).is_stopped
         and (k.program).counted_from < now() - core.threshold_time('program_absent_red_s')
         and not core.awaits_program((k.program).heard_at);
+
+    return query
+    select
+        'programs', 'unknown', format('These kinds of program have never reported: %s.', string_agg(k.kind, ', ')),
+        'Check that they run, with `saferoute status`.'
+    from unnest('{api,live,worker-alarm,worker-default,worker-bulk,worker-beat}'::text[]) as k (kind)
+    where not exists (select from core.programs as p where p.kind = k.kind)
+    having count(*) > 0;
 end
 $$;
 

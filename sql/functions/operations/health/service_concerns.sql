@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     -- These are one user's own server, or no alert depends on them. Their failure must not wake the operator.
-    v_can_wait constant text[] := '{webhook,web_push,osrm,valhalla,graphhopper,google_routes}'::text[]
+    v_can_wait constant text[] := '{webhook,web_push,osrm,valhalla,google_routes}'::text[]
         || array(select m.provider from core.ai_models as m);
 begin
     return query

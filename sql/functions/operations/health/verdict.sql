@@ -85,7 +85,7 @@ begin
     left join findings as f on k.concern = f.concern
     cross join lateral coalesce(f.state, case when k.all_is_well is null then 'unknown' else 'green' end) as j (state)
     where k.is_urgent or not p_only_urgent
-    order by core.severity(j.state) desc, k.place, k.subject, f.says;
+    order by core.severity(j.state) desc, k.place asc, k.subject asc, f.says asc;
 end
 $$;
 

@@ -5,7 +5,7 @@ as $$
 begin
     return query
     with backlog as (select core.queue_state() as facts)
-    
+
     select
         'workers', 'red', o.problem,
         'Check that worker-beat runs, read the logs of worker-alarm and PostgreSQL, '

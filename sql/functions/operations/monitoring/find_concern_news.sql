@@ -10,7 +10,7 @@ begin
         select
             v.title, bool_or(v.state = 'red'),
             format('%s (docs/%s.md)', string_agg(concat_ws(' ', v.says, v.remedy), E'\n'), v.manual),
-            count(*), p_now, p_now
+            count(*), p_now as began_at, p_now as seen_at
         from verdict as v
         where v.state in ('red', 'yellow')
         group by v.title, v.manual
@@ -37,7 +37,7 @@ begin
     return (
         select coalesce(json_agg(json_build_object(
             'news', c.news, 'title', c.title, 'is_red', c.is_red, 'says', c.says, 'began_at', c.began_at
-        ) order by c.news, c.is_red desc, c.title), '[]')
+        ) order by c.news asc, c.is_red desc, c.title asc), '[]')
         from core.mailed_concerns as c
         where c.news is not null
     );

@@ -17,6 +17,7 @@ where c.used is not null
 on conflict do nothing
 $$;
 
-comment on function tasks.note_counters() is 'Stores a reading of each counter and disk, and deletes those older than a week.';
+comment on function tasks.note_counters() is
+'Stores a reading of each counter and disk, and deletes those older than a week.';
 alter function tasks.note_counters() owner to saferoute_tasks;
 grant execute on function tasks.note_counters() to worker;

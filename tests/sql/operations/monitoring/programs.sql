@@ -1,5 +1,5 @@
 -- Tests which silences of programs are concerns.
-select plan(18);
+select plan(19);
 
 -- The test server may have only just started.
 update ops.thresholds set amount = 0.001
@@ -28,6 +28,7 @@ where c.concern = 'programs' and c.state = 'red'
 $$;
 
 select is(pg_temp.concerns(), null, 'the programs of a release without heartbeats are no concern');
+select is((select c.state from ops.concerns() as c where c.concern = 'programs'), 'unknown', 'but they are not green');
 select pg_temp.beat(h.host, 'api-1') from (values ('a'), ('b'), ('a')) as h (host);
 select is(current_setting('synchronous_commit'), 'off', 'a heartbeat waits for no standby');
 select pg_temp.wait(17);
