@@ -92,6 +92,7 @@ def test_a_closure_closes_its_ways_and_not_those_that_cross_them(dba, points, le
         (None, "2027-06-30", True),
         (None, "2027-06-29", False),
         ("2027-07-01", "9999-12-31", True),
+        ("2027-07-01", "2027-07-02", True),
         ("2027-07-01 00:30", None, False),
         (None, "2027-06-30 23:30", False),
         (None, "2027-06-30T23:30Z", True),
