@@ -34,6 +34,7 @@ _REASONS = {
     """,
     "It only reads the server's statistics.": "tasks.vacuum_holders",
     "It writes only that a program runs.": "tasks.note_heartbeat",
+    "It writes or reads only the verdict on health.": "tasks.note_readings, tasks.verdict",
     "It only waits.": "tasks.wait_for_task",
     "It rolls back all that it writes, for a made-up walker.": "tasks.rehearse_alarm",
     "It writes only what the operator has been e-mailed.": """
