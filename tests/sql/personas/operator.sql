@@ -4,7 +4,9 @@ select plan(11);
 select is_empty($$select t from tests.tables_of('operator') as t where t not like 'ops.%'$$, 'operators can access only relations in schema ops');
 select set_eq(
     $$select f from tests.functions_of('operator') as f where f not like 'ops.%'$$,
-    array['core.quarantine_reasons', 'core.leaves', 'core.period_bounds', 'core.self_test_user', 'core.is_unsettled'], 'outside schema ops, operators can call only the functions that the ops views need'
+    array['core.quarantine_reasons', 'core.leaves', 'core.period_bounds', 'core.self_test_user', 'core.is_unsettled']
+    || array['core.threshold', 'core.threshold_time', 'core.severity', 'core.awaits_program'],
+    'outside schema ops, operators can call only the functions that the ops views need'
 );
 select set_eq($$select tests.powers_of('operator')$$, array['pg_read_all_stats'], 'operators can read the server''s statistics, and have no other role');
 
