@@ -14,7 +14,7 @@ from common.system.findings import Finding, Level, Measurement, Result
 PROBE = "Redis nodes"
 EVERY_S = 15
 _TIMEOUT_S = 4
-_START = "Run `saferoute stack up`, or start that Redis where it runs."
+_START = "Run `saferoute stack up --no-restart`, or start that Redis where it runs."
 _RAISE = (
     "Nobody can sign in once it is full, so raise its limit "
     "(docs/how-to/tune-the-servers.md#redis-is-full)."

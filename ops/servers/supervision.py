@@ -238,8 +238,7 @@ class Supervisor:
     def thaw(self, name: str) -> None:
         """Let a program and its children go on, if a signal has stopped them."""
         if pid := self.process(name).pid:
-            with contextlib.suppress(OSError):
-                os.killpg(pid, SIGCONT)
+            _thaw(pid)
 
     def process(self, name: str) -> Process:
         """Return the state of one program."""
@@ -313,6 +312,15 @@ class Supervisor:
         with contextlib.closing(SupervisorTransport(serverurl=url)) as transport:
             proxy = ServerProxy("http://127.0.0.1", transport=transport)
             return getattr(proxy.supervisor, method)(*arguments)
+
+
+def _thaw(pid: int) -> None:
+    """Follow the children, because each of PostgreSQL's has its own process group."""
+    with contextlib.suppress(OSError):
+        os.kill(pid, SIGCONT)
+        for children in Path(f"/proc/{pid}/task").glob("*/children"):
+            for child in children.read_text().split():
+                _thaw(int(child))
 
 
 def _environment(variables: Mapping[str, str], without: Collection[str]) -> dict[str, str]:

@@ -114,7 +114,7 @@ def test_a_slot_is_no_concern_only_while_a_command_adds_its_replica(
         admin.execute("select pg_create_physical_replication_slot('new', true)")
         assert problems(admin) == []
     start, *_, drop = commands(admin, "replicas", "new: It does not stream")
-    assert start == "saferoute stack up"
+    assert start == "saferoute stack up --no-restart"
     run(admin, drop)
     assert problems(admin) == []
 

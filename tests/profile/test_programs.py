@@ -37,6 +37,7 @@ def test_the_remedy_revives_frozen_and_stopped_programs(stack: Stack) -> None:
     frozen = ("api-2", "sos", "live-1", "routing", "worker-alarm-1", "worker-bulk", "worker-beat")
     assert not concerns(stack)
     pids = stack.processes()
+    os.kill(pids["redis-1"], signal.SIGSTOP)  # It must not hold up the repair of the others.
     supervisor.stop_process("worker-default")
     for name in frozen:
         os.killpg(pids[name], signal.SIGSTOP)
@@ -47,7 +48,7 @@ def test_the_remedy_revives_frozen_and_stopped_programs(stack: Stack) -> None:
         assert result.returncode == 0, result.stderr
         wait_for(lambda: not concerns(stack), "the concern ends")
     finally:
-        for name in frozen:
+        for name in (*frozen, "redis-1"):
             supervisor.thaw(name)
     assert stack.processes()["api-1"] == pids["api-1"]
 

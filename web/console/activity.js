@@ -65,7 +65,7 @@ export function activityTiles({ activity: { walks, alerts }, concerns }, cities)
       line(`${number(walks.under_way)} watched, ${number(walks.unwatched)} unwatched`),
       line(`${number(walks.warned)} being warned, ${number(walks.in_alarm)} in alarm`),
     ),
-    tile("Open alerts", alerts.unanswered ? "red" : "", figure(number(alerts.open)), line(unanswered)),
+    tile("Open alerts", alerts.unanswered ? concerns.find(({ concern }) => concern === "unanswered").state : "", figure(number(alerts.open)), line(unanswered)),
     crimeTile(cities, concerns),
   ];
 }

@@ -64,13 +64,14 @@ const healthyLine = ({ concern, title, state, says, manual: page }) =>
     says.map((text) => make("p", { class: "soft small" }, text)), make("strong", { class: state }, STATES[state]));
 
 // The page judges only that there is no verdict. The gateway and the API answer 502 to 504 while they reach no primary.
-const noVerdict = ({ status, message }) => ({
+const isOutage = ({ status }) => !status || status >= 502;
+const noVerdict = (error) => ({
   concern: "primary",
-  title: status ? "The primary database" : "No connection",
+  title: error.status ? "The primary database gives no verdict" : "No connection",
   state: "red",
   says: [
-    status ? `It gives no verdict: ${message}` : "The platform or your own network does not answer.",
-    "While it is down, no alarm can be raised and no walk is watched. Run `saferoute status`, which says what to start.",
+    error.status ? error.message : "The platform or your own network does not answer.",
+    isOutage(error) ? "While it is down, no alarm can be raised and no walk is watched. Run `saferoute status`, which says what to start." : "Run `saferoute check`.",
   ],
   manual: "how-to/look-after-replicas",
 });
@@ -88,7 +89,9 @@ function showChecks(checks) {
 
 function showNoVerdict(error) {
   showChecks([noVerdict(error), ...lastChecks.map((check) => ({ ...check, state: "unknown", says: [] }))]);
-  draw("postgres", null, silentPrimaryPicture());
+  if (isOutage(error)) {
+    draw("postgres", null, silentPrimaryPicture());
+  }
 }
 
 function showAlerts(alerts) {
@@ -104,8 +107,10 @@ function showRiskTests(cities) {
 }
 
 async function concerns(askedCities) {
+  const checksBefore = lastChecks;
   const found = await asOperator("operator_concerns").catch((error) => {
-    if (!isRefusal(error)) {
+    // A request that hung at a frozen API process must not replace a verdict that has arrived since.
+    if (!isRefusal(error) && lastChecks === checksBefore) {
       showNoVerdict(error);
     }
     throw error;

@@ -49,7 +49,8 @@ def _redis(values: Settings) -> dict[str, Any]:
 
 def _check() -> None:
     try:
-        has_failed = saferoute("check", "--scheduled", timeout_s=_CHECK_S).returncode != 0
+        done = saferoute("check", "--scheduled", timeout_s=_CHECK_S, ends_with_us=True)
+        has_failed = done.returncode != 0
     except (OSError, subprocess.TimeoutExpired):
         has_failed = True
     if has_failed:

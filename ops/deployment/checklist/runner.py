@@ -47,12 +47,16 @@ _MOMENTARY = {"processes", "hosts", "route engine"}
 because a roll would leave them red. The database knows the programs by their heartbeats.
 """
 _AGAIN_S = 20
+_FAILED = "cannot be checked"
 
 
 def findings(skipped: Collection[str] = ()) -> list[Finding]:
     """Run the probes, report their readings, and return the verdict with the worst last."""
     results = run(_probes_but(skipped), settings())
     own = [each for found in results.values() for each in found]
+    # Asking a frozen primary again would double the wait.
+    if any(each.text.startswith(_FAILED) for each in results.get("database", ())):
+        return [verdict.unjudged(each) for each in own]
     try:
         verdict.report(_readings(results))
         rows = verdict.rows(socket.gethostname())
@@ -94,7 +98,7 @@ def verdict_failure(error: psycopg.Error) -> str:
     """Say why the database gives no verdict."""
     if isinstance(error, psycopg.errors.UndefinedFunction):
         return OLD_SCHEMA
-    return f"cannot be checked: {_reason(error)}"
+    return f"{_FAILED}: {_reason(error)}"
 
 
 def _is_step(result: Result) -> bool:
@@ -156,14 +160,14 @@ def run(
     every: Mapping[str, Check], values: Settings, deadline_s: float = _DEADLINE_S
 ) -> dict[str, list[Result]]:
     """Run the checks at the same time. One that fails to run is a problem, and hides no other."""
-    late = f"cannot be checked: no result after {deadline_s:g} s"
+    late = f"{_FAILED}: no result after {deadline_s:g} s"
     found: dict[str, list[Result]] = {name: [Finding(name, "problem", late)] for name in every}
 
     def attempt(name: str) -> None:
         try:
             found[name] = list(every[name](values))
         except Exception as error:  # One broken check must not hide what the others find.
-            found[name] = [Finding(name, "problem", f"cannot be checked: {_reason(error)}")]
+            found[name] = [Finding(name, "problem", f"{_FAILED}: {_reason(error)}")]
 
     # Use daemon threads and not an executor, which would wait for a hung check at exit.
     threads = [threading.Thread(target=attempt, args=[name], daemon=True) for name in every]

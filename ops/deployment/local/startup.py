@@ -86,6 +86,9 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
 
     `restart` is explained in `interruptions.is_allowed`.
     """
+    if profile.supervisor.runs:  # Otherwise a step would wait in vain for a frozen server.
+        for process in profile.supervisor.processes():
+            profile.supervisor.thaw(process.name)
     if databases.must_stop(profile):
         what = (
             "PostgreSQL must restart to apply its new settings. Meanwhile requests fail, even an "
@@ -256,9 +259,7 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
     _stop_outdated_trial_programs(profile)
     running = {process.name for process in supervisor.processes() if process.runs}
     for process in profile.processes:
-        if process.name in running:
-            supervisor.thaw(process.name)
-        else:
+        if process.name not in running:
             supervisor.start_process(process.name)
     silent = heartbeats.silent_among(profile.programs) if profile.nodes else set()
     titles = {"routing": "Route engine", "api": "API and live gateways", "worker": "Workers"}

@@ -51,7 +51,7 @@ def findings(db):
 def test_small_neighbours_of_any_size_are_merged_during_uploads(db, partitions):
     rows = {"ez3f": 100, "ez3g0": 100, "ezj": 100, "ey": 100, "u33d": 100}
     fill(db, list(rows), rows)
-    assert "Run `saferoute partitions merge e`" in findings(db)[-1][1]
+    assert "run `saferoute partitions merge e`" in findings(db)[-1][1]
     with Walkers(db, ("ez3f", "ez3g")) as walkers:
         assert follow_suggestion(partitions, 1_000_000) == "saferoute partitions merge e"
     walkers.check()

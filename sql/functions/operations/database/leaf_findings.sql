@@ -39,12 +39,13 @@ begin
 
     return query
     select
-        'warning' as level,
+        -- Small regions do no harm by themselves, and every split makes some.
+        case s.action when 'split' then 'warning' else 'ok' end as level,
         format(
-            '%s. Run `%s`%s',
+            '%s `%s`%s',
             case s.action
-                when 'split' then 'a region has grown large'
-                else 'small neighbouring regions have leaves of their own'
+                when 'split' then 'a region has grown large. Run'
+                else 'small neighbouring regions have leaves of their own. To save leaves, run'
             end,
             array_to_string((array_agg(s.command order by s.prefix))[:c_shown_commands], '`, `'),
             case when count(*) > c_shown_commands then ', and see `saferoute partitions regions suggest`' end

@@ -3,7 +3,7 @@ language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 select case (p_program).manager
-    when 'stack' then 'Run `saferoute stack up` on that host.'
+    when 'stack' then 'Run `saferoute stack up --no-restart` on that host.'
     when 'systemd' then format('Run `systemctl restart saferoute-%s` on that host.', (p_program).name)
     else 'Restart the program, or its container.'
 end

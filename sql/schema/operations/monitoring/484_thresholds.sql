@@ -1,7 +1,17 @@
 create table if not exists ops.thresholds (
     name text primary key,
-    amount numeric not null check (amount >= 0 and amount <> 'NaN'),
-    meaning text not null
+    amount numeric not null,
+    meaning text not null,
+    -- A longer time would overflow a timestamp, and then there would be no verdict at all.
+    constraint thresholds_are_in_range check (amount between 0 and case
+        when name like '%\_percent' then 100
+        when name like '%\_days' then 36500
+        else 3e9
+    end),
+    -- These also set how often programs report.
+    constraint thresholds_leave_time_to_report check (
+        amount >= 1 or name not in ('program_silent_red_s', 'reading_interval_s')
+    )
 );
 comment on table ops.thresholds is 'The limits by which ops.verdict judges health. An upgrade keeps your amounts.';
 comment on column ops.thresholds.name is 'The limit. Its last word is the unit, and `s` means seconds.';

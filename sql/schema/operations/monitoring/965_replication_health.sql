@@ -51,7 +51,8 @@ problems as (
     from links as l
     cross join
         format(
-            'Run `saferoute stack up`, or in a cluster `saferoute replicas add %1$s`. If it is gone for good, run '
+            'Run `saferoute stack up --no-restart`, or in a cluster `saferoute replicas add %1$s`. '
+            'If it is gone for good, run '
             '`saferoute replicas remove %1$s`, or on your own database `select pg_drop_replication_slot(%2$L)`.',
             l.name, l.slot
         ) as g (restart)

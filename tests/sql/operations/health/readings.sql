@@ -1,5 +1,5 @@
 -- Tests how the verdict judges what hosts report: disks, Redis, certificates and the findings of probes.
-select plan(17);
+select plan(19);
 
 create function pg_temp.report(p_finding jsonb, p_host text default 'a', p_is_scheduled boolean default true)
 returns void language sql as $$
@@ -78,3 +78,10 @@ select is(
 select is(
     (select c.says from ops.concerns() as c where c.concern = 'e_mail'), '{Refused.}', 'and is on the operator''s page'
 );
+
+select throws_ok(
+    $$update ops.thresholds set amount = 9999999 where name = 'map_yellow_days'$$, '23514', null,
+    'a threshold that would break the verdict is refused'
+);
+update ops.thresholds set amount = case when name ~ '_percent$' then 100 when name ~ '_days$' then 36500 else 3e9 end;
+select lives_ok($$select ops.verdict()$$, 'the largest ones still give a verdict');
