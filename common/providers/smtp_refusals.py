@@ -33,7 +33,7 @@ _MAILBOX = re.compile(
 
 
 class Cause(Enum):
-    """What a refusal is about."""
+    """The party that a mail server has refused."""
 
     SENDER = auto()
     """Our sender's address or domain."""

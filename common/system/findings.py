@@ -1,4 +1,4 @@
-"""What a probe finds or measures, for `saferoute check` and the database's verdict on health."""
+"""The results of probes, for `saferoute check` and the database's verdict on health."""
 
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass
@@ -27,7 +27,7 @@ class Measurement:
     subject: str
     name: str
     text: str
-    """What was measured, as a clause that a forecast can continue."""
+    """A description without a full stop, to which the verdict may add a forecast."""
     remedy: str
     used: int | None = None
     capacity: int | None = None

@@ -21,7 +21,9 @@ City = Annotated[str | None, Option(help="Needed if several cities have a layer 
 _FEATURES = """
 select f.feature_id as id, f.name,
     round(st_x(p)::numeric, 6)::float8 as lon, round(st_y(p)::numeric, 6)::float8 as lat,
-    f.level, f.starts_at, f.ends_at, f.opening_hours, f.is_matched
+    f.level, to_char(f.starts_at at time zone c.time_zone, 'YYYY-MM-DD HH24:MI') as starts_at,
+    to_char(f.ends_at at time zone c.time_zone, 'YYYY-MM-DD HH24:MI') as ends_at,
+    f.opening_hours, f.is_matched
 from core.local_features as f
 inner join core.local_layers as l using (layer_id)
 inner join core.cities as c using (city_id)
@@ -47,7 +49,7 @@ def show_features(
     ] = False,
     as_json: AsJson = False,
 ) -> None:
-    """List the features of a layer. The call reopen_way takes the id of a closure."""
+    """List a layer's features, with the city's times. `reopen_way` takes the ids of `operator`."""
     with upkeep.connect() as connection:
         layer = _find(connection, name, city)
         show(upkeep.rows(connection, _FEATURES, [layer["city"], name, unmatched]), as_json)

@@ -1,4 +1,4 @@
-"""What the programs' heartbeats mean for `stack up` and for a restore."""
+"""Read and reset the programs' heartbeats, for `stack up` and for a restore."""
 
 from collections.abc import Collection
 from contextlib import suppress

@@ -57,6 +57,7 @@ export function activityTiles({ activity: { walks, alerts }, concerns }, cities)
   const unanswered = alerts.unanswered
     ? `${number(alerts.unanswered)} unanswered, the oldest raised ${ago(alerts.unanswered_since)}`
     : "None unanswered";
+  const unansweredState = concerns.find(({ concern }) => concern === "unanswered").state;
   return [
     tile(
       "Walks under way",
@@ -65,7 +66,7 @@ export function activityTiles({ activity: { walks, alerts }, concerns }, cities)
       line(`${number(walks.under_way)} watched, ${number(walks.unwatched)} unwatched`),
       line(`${number(walks.warned)} being warned, ${number(walks.in_alarm)} in alarm`),
     ),
-    tile("Open alerts", alerts.unanswered ? concerns.find(({ concern }) => concern === "unanswered").state : "", figure(number(alerts.open)), line(unanswered)),
+    tile("Open alerts", alerts.unanswered ? unansweredState : "", figure(number(alerts.open)), line(unanswered)),
     crimeTile(cities, concerns),
   ];
 }

@@ -30,16 +30,20 @@ _KEYS = {
     Kind.LAMPS: ("name", "level"),
     Kind.HELP: ("name", "opening_hours"),
 }
+_OF = "(date|valid|closed|closure|works?|proposed|planned)"
 _TIME = "(at|on|date|time|datetime|dt)"
 # Each key's headings without spaces, the likeliest first. A shapefile cuts them to ten letters.
 _HEADINGS = {
     "name": ("name", "title|label", "(site|place|facility)name", "descri(ption|ptio)?"),
-    "starts_at": (f"(starts?|begins?){_TIME}?|(date|valid)from|fromdate|datestart",),
-    "ends_at": (f"ends?{_TIME}?|until|(date|valid)to|todate|dateend",),
+    "starts_at": (f"{_OF}?(starts?|begins?){_TIME}?|{_OF}from|fromdate|datestart",),
+    "ends_at": (f"{_OF}?(ends?|finish){_TIME}?|{_OF}?until|{_OF}to|todate|dateend",),
     "level": ("level",),
-    "opening_hours": ("openingho(urs)?", "(open)?hours"),
+    "opening_hours": ("openingho(urs)?", "(open)?hours", "open(ing)?times?"),
 }
 _YEAR_LAST = re.compile(r"\s*(\d\d?)[-./](\d\d?)[-./](\d{4})\b(.*)")
+_YEAR_FIRST = re.compile(r"\s*\d{4}[-/]\d\d?[-/]\d")
+_ALWAYS = re.compile(r"(?i)(open )?(24 ?(h|hrs?|hours)( a day)?|24 ?x ?7|always)( open)?")
+_TIME_OPTIONS = {"starts_at": "--starts", "ends_at": "--ends"}
 _MILLISECONDS = re.compile(r"\d{12,13}")
 _LEVEL = re.compile(r"\s*([-+]?\d)?\s*")
 
@@ -60,7 +64,27 @@ def choose(
             fitting = (n for p in _HEADINGS[key] for n in columns if re.fullmatch(p, joined[n]))
             if (first := next(fitting, None)) is not None:
                 chosen[key] = first
+    if kind is Kind.CLOSURES:
+        _check_unused_dates(columns, chosen, given)
     return chosen
+
+
+def _check_unused_dates(
+    columns: dict[str, list[str]], chosen: Mapping[str, str], given: Mapping[str, str | None]
+) -> None:
+    """Refuse to close ways for ever, or too early, if another column may have their times."""
+    unused = [
+        name
+        for name, texts in columns.items()
+        if name not in chosen.values()
+        and any(_YEAR_FIRST.match(text) or _YEAR_LAST.match(text) for text in texts)
+    ]
+    options = [o for key, o in _TIME_OPTIONS.items() if key not in chosen and given[key] is None]
+    if unused and options:
+        raise FileError(
+            f"has dates in {', '.join(unused)[:200]}: name the closures' times with "
+            f"{' and '.join(options)}, or none with {options[-1]} ''"
+        )
 
 
 def values(
@@ -74,7 +98,9 @@ def values(
                 f"has the level {level[:40]} in {chosen['level']}, which is not -1, 0 or 1: name "
                 "another column with --level, or none with --level ''"
             )
-    times = [key for key in ("starts_at", "ends_at") if key in found]
+    if hours := found.get("opening_hours"):
+        found["opening_hours"] = ["24/7" if _ALWAYS.fullmatch(h.strip()) else h for h in hours]
+    times = [key for key in _TIME_OPTIONS if key in found]
     order = order or _date_order([time for key in times for time in found[key]])
     return found | {key: [_year_first(time, order) for time in found[key]] for key in times}
 

@@ -148,8 +148,8 @@ def _city(connection: psycopg.Connection, name: str | None, shapes: Any) -> dict
 
     if len(cities) != 1 and not any(map(points_in, cities)):
         raise OperatorError(
-            "none of the features lies in an imported city: import its map first, or check "
-            "--city and --srid"
+            "none of the features lies in an imported city: give --srid if the coordinates are "
+            "not degrees, or else import its map first"
         )
     return max(cities, key=points_in)
 

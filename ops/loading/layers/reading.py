@@ -20,7 +20,7 @@ _WKT = re.compile(r"\s*(MULTI)?(POINT|LINESTRING|POLYGON)\b", re.IGNORECASE)
 
 
 class Positions(NamedTuple):
-    """What the operator says of a file's coordinates: their columns in a CSV file, and system."""
+    """The options that name a file's coordinate columns and their coordinate system."""
 
     lon: str | None = None
     lat: str | None = None

@@ -11,6 +11,9 @@ _DOUBTS = {
             inner join core.road_edges as e using (edge_id) where r.feature_id = f.feature_id)
         """,
     "Already over": "f.ends_at < now()",
+    "Offered after open places, as they have no hours (write 24/7 for always)": """
+        l.kind = 'help' and f.opening_hours is null
+        """,
     "Shown with unknown hours, as theirs cannot be read": """
         f.opening_hours is not null and f.open_minutes is null
         """,

@@ -5,6 +5,7 @@ import re
 import zipfile
 
 import numpy as np
+import psycopg
 import pyogrio.raw
 import pyproj
 import pytest
@@ -197,3 +198,34 @@ def test_an_import_of_the_map_says_what_became_of_the_layers(run, tmp_path):
     town.node("amenity=bench", (1, 1))
     said = run("import", "osm", town.write(tmp_path / "town.osm"), "--city", "Town")
     assert "layer works 2 features kept, of which 1 match nothing" in said
+
+
+@pytest.mark.parametrize("times", ["Closed From,Closed To", "Proposed Start Date,Finish Date"])
+def test_works_that_are_over_close_nothing_whatever_their_headings(run, shared_db, tmp_path, times):
+    row = (UNDERPASS, "2026-07-01", "2026-07-05")
+    run("import", "layer", write_csv(tmp_path / "a.csv", f"wkt,{times}", [row]), "--kind=closures")
+    assert length(shared_db, WEST, EAST) == 400
+    assert "2026-07-01 00:00" in run("layers", "show", "a")
+
+
+def test_dates_that_were_not_read_must_be_named_or_ignored(run, tmp_path):
+    path = write_csv(tmp_path / "works.csv", "wkt,Bis", [(UNDERPASS, "2026-03-05")])
+    command = ("import", "layer", path, "--kind", "closures")
+    assert "has dates in Bis" in run(*command, code=2)
+    assert "Already over" in run(*command, "--starts", "", "--ends", "Bis")
+
+
+def test_files_and_calls_cannot_reopen_each_others_ways(run, shared_db, tmp_path):
+    path = write_csv(tmp_path / "operator.csv", "wkt", [[UNDERPASS]])
+    assert "kept for" in run("import", "layer", path, "--kind", "closures", code=2)
+    run("import", "layer", path, "--kind", "closures", "--layer", "works")
+    with pytest.raises(psycopg.Error, match="no such closure"), shared_db.transaction():
+        shared_db.execute("select ops.reopen_way(feature_id) from core.local_features")
+
+
+def test_help_points_that_are_always_open_or_lack_hours(run, tmp_path):
+    rows = [(*degrees((10, 200)), "Library", "24 hours"), (*degrees((10, 250)), "Phone", "")]
+    path = write_csv(tmp_path / "help.csv", "x,y,name,Opening Times", rows)
+    said = run("import", "layer", path, "--kind", "help")
+    assert "for always): Phone at" in said
+    assert "Library" not in said

@@ -10,7 +10,7 @@ begin
     select l.* into v_layer
     from core.local_features as f
     inner join core.local_layers as l on l.layer_id = f.layer_id
-    where f.feature_id = p_closure_id and l.kind = 'closures';
+    where f.feature_id = p_closure_id and l.name = 'operator';
     perform core.lock_layers(c.name, 'closures') from core.cities as c where c.city_id = v_layer.city_id;
     v_closure := core.describe_closure(p_closure_id);
     delete from core.local_features as f where f.feature_id = p_closure_id and f.layer_id = v_layer.layer_id;
@@ -23,5 +23,5 @@ end
 $$;
 
 comment on function ops.reopen_way(bigint) is
-'Remove a closure from its layer, and describe it. Raises SR166 if there is no such closure.';
+'Remove a closure that ops.close_way has made, and describe it. Raises SR166 if there is no such closure.';
 grant execute on function ops.reopen_way(bigint) to operator, saferoute_api;

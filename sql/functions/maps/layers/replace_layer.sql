@@ -12,6 +12,8 @@ declare
 begin
     if jsonb_typeof(p_features) is distinct from 'array' then
         raise invalid_parameter_value using message = 'The features must be a JSON array of objects';
+    elsif p_layer = 'operator' then
+        raise invalid_parameter_value using message = 'The name operator is kept for the closures of close_way';
     end if;
     -- Only closures can all be over. Other empty layers come from a failed download or a wrong query.
     if p_kind <> 'closures' and p_features = '[]' then

@@ -9,8 +9,6 @@ begin
         raise invalid_parameter_value using message = 'The kind of a layer must be closures, lamps or help';
     elsif coalesce(length(trim(p_name)), 0) not between 1 and 100 then
         raise invalid_parameter_value using message = 'The name of a layer must have 1 to 100 characters';
-    elsif p_name = 'operator' and p_kind <> 'closures' then
-        raise invalid_parameter_value using message = 'The name operator is kept for the closures of close_way';
     end if;
     insert into core.local_layers as l (city_id, name, kind) values (p_city_id, p_name, p_kind)
     on conflict (city_id, name) do update set changed_at = now()

@@ -58,6 +58,6 @@ create index if not exists lamp_lit_edges_city on core.lamp_lit_edges (city_id);
 
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR165', 422, 'There is no way to close within 20 m of the position.', 'Move it onto the way, and check `level`.'),
-('SR166', 404, 'There is no such closure.', 'It may have been removed, or its layer may have been replaced.')
+('SR166', 404, 'There is no such closure.', 'It may have been removed, or it may come from a file and not from close_way.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;
