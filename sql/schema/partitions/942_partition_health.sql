@@ -213,7 +213,7 @@ problems as (
                     'Periods are missing between now and the last one (%s, the first is %s).',
                     cardinality(f.missing_ahead), to_char(f.missing_ahead[1] at time zone 'UTC', f.written)
                 ),
-                m.maintain || ' `saferoute repair` brings back dropped rows.'
+                m.maintain || ' `saferoute repair TABLE` brings back dropped rows.'
             ),
             (
                 2, f.missing_behind <> '{}',
@@ -221,7 +221,7 @@ problems as (
                     'Periods for late rows are missing (%s, the first is %s).',
                     cardinality(f.missing_behind), to_char(f.missing_behind[1] at time zone 'UTC', f.written)
                 ),
-                m.maintain || ' Restore what was detached. `saferoute repair` brings back dropped rows.'
+                m.maintain || ' Restore what was detached. `saferoute repair TABLE` brings back dropped rows.'
             ),
             (
                 2, f.detaching <> '{}' and not f.is_under_way,
@@ -320,7 +320,7 @@ problems as (
             'Crimes are gone without an archive (%s, of %s).',
             sum(l.crimes), string_agg(to_char(l.lower_bound at time zone 'UTC', 'YYYY-MM'), ', ')
         ),
-        'Use `saferoute repair`, import their files again, or see docs/how-to/keep-partitions-healthy.md.'
+        'Use `saferoute repair TABLE`, import their files again, or see docs/how-to/keep-partitions-healthy.md.'
     from ops.lost_crimes() as l
     having count(*) > 0
 )

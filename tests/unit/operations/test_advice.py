@@ -13,6 +13,7 @@ SOURCES = (
     *("ops/deployment/checklist/*.py", "ops/deployment/install/checks.py"),
     *("ops/database/backups/health.py", "ops/database/backups/passphrase.py"),
     *("sql/*/operations/monitoring/*.sql", "sql/*/operations/database/*.sql"),
+    *("sql/functions/operations/health/*.sql", "sql/functions/operations/programs/*.sql"),
     *("sql/partitions/*_findings.sql", "sql/schema/partitions/*health.sql"),
 )
 

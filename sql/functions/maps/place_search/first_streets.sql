@@ -8,12 +8,14 @@ as $$
 declare
     v_wanted constant integer := 20;
     v_many constant integer := 300;
-    v_found constant core.named_streets[] := array(
-        select n from core.named_streets as n
+    v_found core.named_streets[];
+begin
+    select coalesce(array_agg(s.street), '{}') into v_found
+    from (
+        select n as street from core.named_streets as n
         where n.words @@ p_words and (p_city_id is null or n.city_id = p_city_id)
         limit v_many -- noqa: AM09
-    );
-begin
+    ) as s;
     -- The planner cannot tell how common a prefix is. If it is common, read the streets in the wanted order until there
     -- are enough. "is true" keeps those queries from using the index of words.
     if cardinality(v_found) < v_many then

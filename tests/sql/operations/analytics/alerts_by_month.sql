@@ -13,7 +13,8 @@ select gen_random_uuid(), md5(n::text)::uuid, p_cause, p_state, 1, st_point(-77.
 from generate_series(p_first, p_last) as n, cast(pg_temp.month(p_ago) + 9 as timestamptz) as t
 $$;
 create temporary view last_month as
-select * from analytics.alerts_by_month where month = pg_temp.month(1);
+select * from analytics.alerts_by_month
+where month = pg_temp.month(1);
 grant select on last_month to analyst;
 
 select pg_temp.raise(1, 39, 'sos', 'cancelled', 1);
@@ -32,11 +33,17 @@ select set_eq(
     'analysts see cancelled and unanswered alerts by cause, with their totals'
 );
 select ok(
-    (select alerts in (40, 50) from last_month where cause = 'overdue' and ending = 'all'),
+    (
+        select alerts in (40, 50) from last_month
+        where cause = 'overdue' and ending = 'all'
+    ),
     'a person''s second alert counts too'
 );
 select ok(
-    (select alerts in (30, 40) from last_month where cause = 'sos' and ending = 'all'),
+    (
+        select alerts in (30, 40) from last_month
+        where cause = 'sos' and ending = 'all'
+    ),
     'one person''s fifty alerts do not stand out'
 );
 select set_eq(
@@ -62,8 +69,12 @@ select set_eq(
 create temporary table seen as table analytics.alerts_by_month;
 select core.erase_alerts(md5(n::text)::uuid, 100) from generate_series(1, 15) as n;
 select set_eq('table analytics.alerts_by_month', 'table seen', 'erasures change no figure');
-update core.alerts set state = 'resolved' where state = 'lapsed';
-select core.publish_counts(now()), core.round_alert_figures(pg_temp.month(1)) from generate_series(1, 5);
+update core.alerts set state = 'resolved'
+where state = 'lapsed';
+select
+    core.publish_counts(now()),
+    core.round_alert_figures(pg_temp.month(1))
+from generate_series(1, 5);
 select set_eq('table analytics.alerts_by_month', 'table seen', 'nor do later nights, so there is nothing to average');
 
 -- Two figures at one time. Each rounding stands for another installation with the same alerts.
@@ -80,9 +91,13 @@ begin
     end loop;
 end
 $$;
-select pg_temp.raise(101, 134, 'sos', 'lapsed', 2), core.group_alerts(pg_temp.month(2));
+select
+    pg_temp.raise(101, 134, 'sos', 'lapsed', 2),
+    core.group_alerts(pg_temp.month(2));
 create temporary table without_her as select * from pg_temp.differences();
-select pg_temp.raise(135, 135, 'geofence', 'lapsed', 2), core.group_alerts(pg_temp.month(2));
+select
+    pg_temp.raise(135, 135, 'geofence', 'lapsed', 2),
+    core.group_alerts(pg_temp.month(2));
 create temporary table with_her as select * from pg_temp.differences();
 select set_eq('select from_total from with_her', array[-10, 0, 10], 'a total minus a part is a multiple of k');
 select set_eq('select from_total from with_her', 'select from_total from without_her', 'which does not tell one person from nobody');
@@ -93,13 +108,15 @@ select set_eq(
 
 -- Which months appear.
 delete from core.alert_figures;
-update core.retentions set kept_for = make_interval(days => current_date - (pg_temp.month(4) + 15)) where name = 'alerts';
+update core.retentions set kept_for = make_interval(days => current_date - (pg_temp.month(4) + 15))
+where name = 'alerts';
 select core.count_alerts();
 select set_eq(
     'select month from analytics.alerts_by_month', 'select pg_temp.month(generate_series(1, 3))',
     'the first count covers the months whose alerts are complete, whether or not they have any'
 );
 delete from core.alert_figures;
-update core.retentions set kept_for = '1 day' where name = 'alerts';
+update core.retentions set kept_for = '1 day'
+where name = 'alerts';
 select core.count_alerts();
 select set_eq('select month from analytics.alerts_by_month', 'select pg_temp.month(1)', 'the last month is always counted');

@@ -34,22 +34,31 @@ select is(pg_temp.state('disks'), 'green', 'a disk with room is green');
 select pg_temp.disk(850);
 select is(pg_temp.state('disks'), 'yellow', 'one that fills is yellow');
 set role operator;
-update ops.thresholds set amount = 84 where name = 'disk_red_percent';
+update ops.thresholds set amount = 84
+where name = 'disk_red_percent';
 reset role;
 select is(pg_temp.state('disks'), 'red', 'a DBA can change a threshold');
 select pg_temp.disk(500, 'b');
-select alike((select v.says from ops.verdict() as v where v.subject = 'disks' limit 1), 'On a: %', 'the host is named');
+select alike((
+    select v.says from ops.verdict() as v
+    where v.subject = 'disks' and v.state = 'red'
+), 'On a: %', 'the host is named');
 select pg_temp.disk(500);
-update core.readings set read_at = now() - interval '16 minutes' where host = 'b';
+update core.readings set read_at = now() - interval '16 minutes'
+where host = 'b';
 select is(pg_temp.state('disks'), 'unknown', 'an old reading of one host is not green');
-delete from core.readings where host = 'b';
+delete from core.readings
+where host = 'b';
 
 update core.self_test set installed_at = now() - interval '1 year';
 select pg_temp.grow(core.disk_counter('a', '/srv'), '{0, 0, 300, 0, 0}');
 select is(pg_temp.state('disks'), 'green', 'one large import is no trend');
 select pg_temp.grow(core.disk_counter('a', '/srv'), '{0, 15, 15, 15, 15}');
 select is(
-    (select v.state || ': ' || v.says from ops.verdict() as v where v.subject = 'disks'),
+    (
+        select v.state || ': ' || v.says from ops.verdict() as v
+        where v.subject = 'disks'
+    ),
     'yellow: the disk, and grows by 14 GB a day, so it will be full in 33 days.', 'a half empty disk warns weeks ahead'
 );
 update core.self_test set installed_at = now() - interval '10 days';
@@ -60,7 +69,10 @@ select pg_temp.disk(750);
 select is(pg_temp.state('disks'), 'yellow', 'unless they fill the disk before the first of them expire');
 select tasks.note_counters();
 select is(
-    (select max(r.used) from core.counter_readings as r where r.counter = core.disk_counter('a', '/srv')), 750e9,
+    (
+        select max(r.used) from core.counter_readings as r
+        where r.counter = core.disk_counter('a', '/srv')
+    ), 750e9,
     'the daily job keeps the size of each disk'
 );
 
@@ -72,11 +84,17 @@ select pg_temp.report(jsonb_build_object('subject', 'certificate', 'text', '', '
 select is(pg_temp.state('certificate'), 'red', 'and red in its last two weeks');
 select pg_temp.report('{"subject": "e-mail", "level": "problem", "text": "Refused."}');
 select is(
-    (select v.state || ' ' || v.says from ops.verdict(true) as v where v.subject = 'e-mail'), 'red Refused.',
+    (
+        select v.state || ' ' || v.says from ops.verdict(true) as v
+        where v.subject = 'e-mail'
+    ), 'red Refused.',
     'a provider that fails its probe is urgent'
 );
 select is(
-    (select c.says from ops.concerns() as c where c.concern = 'e_mail'), '{Refused.}', 'and is on the operator''s page'
+    (
+        select c.says from ops.concerns() as c
+        where c.concern = 'e_mail'
+    ), '{Refused.}', 'and is on the operator''s page'
 );
 
 select throws_ok(

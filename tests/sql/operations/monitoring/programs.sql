@@ -28,7 +28,10 @@ where c.concern = 'programs' and c.state = 'red'
 $$;
 
 select is(pg_temp.concerns(), null, 'the programs of a release without heartbeats are no concern');
-select is((select c.state from ops.concerns() as c where c.concern = 'programs'), 'unknown', 'but they are not green');
+select is((
+    select c.state from ops.concerns() as c
+    where c.concern = 'programs'
+), 'unknown', 'but they are not green');
 select pg_temp.beat(h.host, 'api-1') from (values ('a'), ('b'), ('a')) as h (host);
 select is(current_setting('synchronous_commit'), 'off', 'a heartbeat waits for no standby');
 select pg_temp.wait(17);
@@ -91,7 +94,7 @@ select set_eq(
 );
 
 update core.programs set heard_at = '2020-01-01', counted_from = '2020-01-01';
-update ops.thresholds set amount = 0.001
+update ops.thresholds set amount = 1
 where name = 'program_silent_red_s';
 select alike(pg_temp.concerns(), 'The program api-2 %', 'it is a concern if all programs are silent');
 update ops.thresholds set amount = 1000000
