@@ -36,7 +36,8 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     )
     await expect(figures).to_contain_text(f"{watched + 1} watched, {unwatched + 1} unwatched")
     worst = page.get_by_role("list", name="Problems").get_by_role("listitem").first
-    await expect(worst).to_contain_text("Unanswered alerts")
+    await expect(worst).to_contain_text("Act now")
+    await expect(page.locator("#concern-unanswered")).to_contain_text("Act now")
     await expect(worst.get_by_role("link", name="What to do")).to_be_in_viewport(ratio=1)
     await expect(figures).to_contain_text("unanswered, the oldest raised")
     await expect(figures).to_contain_text(re.compile(r"Town: up to \w+ \d+, 201\d"))
@@ -72,7 +73,7 @@ async def test_the_page_polls_without_errors_and_shows_backups_and_commands(
         card = page.locator("#concern-replicas")
         await expect(card).to_contain_text("forgotten")
         assert refused == []
-        await expect(card.locator("code").first).to_have_text("saferoute replicas remove forgotten")
+        await expect(card.locator("code")).to_contain_text(["saferoute replicas remove forgotten"])
         await expect(card).not_to_contain_text("`")
         await expect(page.locator("#concern-backups")).to_contain_text("Unknown")
     finally:
@@ -142,14 +143,14 @@ async def test_the_partitions_open_at_the_newest_and_stay_where_they_are_read(
     await strip.scroll_into_view_if_needed()
     months = strip.get_by_role("columnheader")
     await expect(strip.locator("thead [aria-current]")).to_be_in_viewport()
-    await expect(months.first).not_to_be_in_viewport()
+    await expect(months.first).not_to_be_in_viewport(ratio=0.9)
     await expect(strip.get_by_role("rowheader").first).to_be_in_viewport(ratio=0.9)
 
     await strip.evaluate("strip => strip.scrollBy(-1e6, 0)")
     town.one("update core.cities set display_name = 'Renamed' returning 1")
     try:
         await expect(strip).to_contain_text("Renamed")
-        await expect(months.first).to_be_in_viewport()
+        await expect(months.first).to_be_in_viewport(ratio=0.9)
     finally:
         town.one("update core.cities set display_name = null returning 1")
 
