@@ -77,9 +77,10 @@ def test_statement_statistics_show_functions_but_no_password(stack: Stack) -> No
 
     before = counted()
     for number in range(6):
-        trip = {"from_lon": -1.991 + number / 1e4, "from_lat": 51.213}
-        trip |= {"to_lon": -1.972, "to_lat": 51.226}
-        httpx.post(f"{stack.url}/rpc/safe_routes", json=trip).raise_for_status()
+        trip = {"from_lon": 7.4 + number / 1e4, "from_lat": 43.7, "to_lon": 7.405, "to_lat": 43.705}
+        httpx.post(
+            f"http://127.0.0.1:{stack.ports[3]}/rpc/safe_routes", json=trip
+        ).raise_for_status()
     assert 6 <= counted() - before < 12, "a call counts once, although it takes two statements"
 
 
@@ -326,7 +327,7 @@ def test_the_advice_for_an_orphaned_slot_works(stack: Stack) -> None:
     with stack.connect("admin", "primary") as db:
         db.execute("select pg_create_physical_replication_slot('old_replica', true)")
         said = saferoute("check", **stack.environment).stdout
-        [advice] = re.findall("PROBLEM  replicas .*?`saferoute (.*?)`", said)
+        [advice] = re.findall("PROBLEM  replicas .*gone for good, run `saferoute (.*?)`", said)
         done = saferoute(*advice.split(), "--yes", **stack.environment)
         assert done.returncode == 0, done.stderr
         slots = db.execute("select slot_name from pg_replication_slots order by 1").fetchall()
