@@ -82,6 +82,8 @@ def analysed(primary: Primary, demo: NoopExecutor) -> Iterator[str]:
                 db.execute("select core.make_period('core.crime_data', %s::timestamptz)", [month])
             db.execute(CRIMES)
             db.execute(WARD)
+            porter = '[{"geom": "POINT(-1.991 51.213)", "name": "Porter"}]'
+            db.execute("select ops.replace_layer('Wexbourne', 'lodge', 'help', %s)", [porter])
             db.execute(
                 "select core.group_alerts(date_trunc('month', now() - interval '40 d')::date)"
             )
