@@ -80,7 +80,8 @@ class Catalogue:
         with db.transaction():
             db.execute("set local search_path = public")
             rows = db.execute(OBJECTS, {"schemas": SCHEMAS}).fetchall()
-        self.text = {name: re.sub(r"--.*", "", text) for name, text, _, _ in rows}
+        # An advisory lock may be named after a function, which is no call.
+        self.text = {name: re.sub(r"--.*|hashtext\('.*?'\)", "", text) for name, text, _, _ in rows}
         self.exits = {name for name, _, _, is_open in rows if is_open}
         self.relations = {name for name, _, is_relation, _ in rows if is_relation}
         self._mentions = {
