@@ -321,6 +321,7 @@ problems as (
             sum(l.crimes), string_agg(to_char(l.lower_bound at time zone 'UTC', 'YYYY-MM'), ', ')
         ),
         'Use `saferoute repair TABLE`, import their files again, or see docs/how-to/keep-partitions-healthy.md.'
+            as remedy
     from ops.lost_crimes() as l
     having count(*) > 0
 )

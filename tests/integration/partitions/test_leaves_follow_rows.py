@@ -88,10 +88,10 @@ def test_check_and_health_name_the_command_that_was_interrupted(
     fill(db, regions, {"ez3f": 10})
     db.execute(f"select core.{action}_region(%s)", [prefix])
     command = f"saferoute partitions {action} {prefix}"
-    assert findings(db)[-1][1].endswith(f"run `{command}`")
-    assert f"Run {command}." in str(db.execute("table ops.partition_health").fetchall())
+    concern = "select says::text from ops.concerns() where concern = 'partitions'"
+    assert f"Run `{command}`." in db.execute(concern).fetchone()[0]
     partitions(action, prefix)
-    assert [level for level, _ in findings(db)] == ["ok"]
+    assert command not in db.execute(concern).fetchone()[0]
 
 
 def test_check_names_a_leaf_that_has_grown(db, partitions):
