@@ -7,7 +7,7 @@ create table if not exists core.branding (
     logo_512 bytea,
     -- Braces would be read as a template's placeholder, and =? as an encoded word of an e-mail's header.
     constraint branding_name check (
-        length(name) between 1 and 30 and name ~ '^\S(.*\S)?$' and name !~ '[{}]|=\?'
+        length(name) >= 1 and length(name) <= 30 and name ~ '^\S(.*\S)?$' and name !~ '[{}]|=\?'
         and name !~ '[\u0001-\u001f\u007f-\u009f\u061c\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]'
     ),
     constraint branding_logo check (num_nulls(logo_64, logo_192, logo_512) in (0, 3))
