@@ -151,7 +151,7 @@ def _probes_but(skipped: Collection[str]) -> dict[str, Check]:
         "server log": checks.server_log,
         **_of_subjects({"failover": operation.failover}),
         **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
-        "processes": _of_subjects({"availability": operation.processes})["availability"],
+        "processes": partial(_labelled, "availability", operation.processes),
     }
     return {name: probe for name, probe in every.items() if name not in skipped}
 
@@ -188,7 +188,10 @@ def _reason(error: Exception) -> str:
 
 
 def _of_subjects(examiners: Mapping[str, Callable[[Settings], Verdicts]]) -> dict[str, Check]:
-    def labelled(subject: str, values: Settings) -> list[Finding]:
-        return [Finding(subject, *verdict) for verdict in examiners[subject](values)]
+    return {subject: partial(_labelled, subject, examine) for subject, examine in examiners.items()}
 
-    return {subject: partial(labelled, subject) for subject in examiners}
+
+def _labelled(
+    subject: str, examine: Callable[[Settings], Verdicts], values: Settings
+) -> list[Finding]:
+    return [Finding(subject, *fields) for fields in examine(values)]

@@ -4,11 +4,11 @@ import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from psycopg.rows import dict_row
 from psycopg.types.json import Jsonb
 
 from common.system.findings import Finding, Level, Result
 from ops.deployment.checklist.context import connect
+from ops.shared import upkeep
 
 _LEVELS: dict[str, Level] = {"green": "ok", "red": "problem"}
 
@@ -29,8 +29,8 @@ def fresh_probes() -> set[str]:
 
 def rows(host: str | None = None) -> list[dict[str, Any]]:
     """Return the rows of `ops.verdict`, worst first. Raises psycopg.Error."""
-    with connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
-        return cursor.execute("select * from ops.verdict(p_host => %s)", [host]).fetchall()
+    with connect() as connection:
+        return upkeep.rows(connection, "select * from ops.verdict(p_host => %s)", [host])
 
 
 def as_finding(row: Mapping[str, Any]) -> Finding:
