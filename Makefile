@@ -114,7 +114,7 @@ drift: ## check that the generated files and the hand-kept lists agree with the 
 clients: venv ## regenerate the clients' types from OpenAPI, and the console's copy of the TypeScript client
 	$(BIN)/python clients/python/generate.py
 	npm ci --no-audit --no-fund --loglevel error
-	npm run --silent bundle -- --outfile=web/console/client.js
+	npm run --silent bundle -- --outfile=web/console/shared/client.js
 
 # The lock waits for a build that `make up` has started in the background.
 docs: ## build the manual's site into build/manual, which the platform serves at /manual/

@@ -149,7 +149,7 @@ function directionsTo(coordinates) {
   return "https://www.openstreetmap.org/directions?route=;" + coordinates;
 }
 
-// Shows the coordinates with their links, and passes them to the map (console/watch-map.js). `at` may be null.
+// Shows the coordinates with their links, and passes them to the map (console/map/watch-map.js). `at` may be null.
 // If `isLeft` is true, the walker has left that place, so nobody is given directions to it.
 function showPosition(at, path, isLeft) {
   var lat = at ? at.lat.toFixed(5) : "";

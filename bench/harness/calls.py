@@ -14,7 +14,7 @@ CONSOLE_OPTIONS = {
         "details": False,
     }
 }
-"""The arguments that web/console/walks.js adds to a call of `safe_routes`."""
+"""The arguments that web/console/plan/walks.js adds to a call of `safe_routes`."""
 
 
 def trip_between(ends: Iterable[float]) -> dict[str, float]:

@@ -12,7 +12,7 @@ from tests.support.walks import Walk
 
 SCREEN = {"width": 390, "height": 750}
 WITHOUT_WEBGL = "HTMLCanvasElement.prototype.getContext = () => null"
-STORE = "/web/any/console/store.js"
+STORE = "/web/any/console/shared/store.js"
 KEEP_SESSION = f'async session => (await import("{STORE}")).write("session", session)'
 IS_IN_REACH = """async element => {
   while (element.closest("[data-settling]")) await new Promise(requestAnimationFrame);

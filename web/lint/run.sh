@@ -19,7 +19,7 @@ PATH=$PWD/$tools/node_modules/.bin:$PATH
 status=0
 (cd ../clients/typescript && biome check --error-on-warnings "$@" .) || status=1
 modules=() inline=()
-for script in *.js api-page/*.js console/*.js playground/*.js manual/theme/*.js; do
+for script in *.js api-page/*.js console/*/*.js playground/*.js manual/theme/*.js; do
     if [ "$(head -n 1 "$script")" = "// @ts-check" ]; then
         if [[ $script == */* ]]; then modules+=("$script"); else inline+=("$script"); fi
     elif ! grep -qxF "$script" lint/unchecked.txt; then

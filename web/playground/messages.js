@@ -1,7 +1,7 @@
 // @ts-check
 // Show messages of the outbox, with their codes and links ready to click.
 
-import { make } from "../console/dom.js";
+import { make } from "../console/shared/dom.js";
 
 /**
  * @typedef {{id: string, channel: string, to: string, written_at: string, subject: string | null, text: string, code: string | null,

@@ -1,7 +1,7 @@
 // @ts-check
 // The playground's page. The story runs in ops/cli/demo/play.py; this script shows it, and sends the visitor's choices.
 
-import { byId, make, say } from "../console/dom.js";
+import { byId, make, say } from "../console/shared/dom.js";
 import { showMessages } from "./messages.js";
 import { showPhone } from "./phone.js";
 import { openCity, showWalker } from "./walker.js";

@@ -1,7 +1,7 @@
 // @ts-check
 // Sam's phone: his messages, and the real page that the link of an alarm opens.
 
-import { buttonById, byId, make } from "../console/dom.js";
+import { buttonById, byId, make } from "../console/shared/dom.js";
 import { ownLinks, showMessages } from "./messages.js";
 
 /** @param {string} link */

@@ -1,8 +1,8 @@
 // @ts-check
 // Robin's map, with her route, the shortest one, and how far she has come.
 
-import { byId, make, say } from "../console/dom.js";
-import { openMap } from "../console/map.js";
+import { openMap } from "../console/map/map.js";
+import { byId, make, say } from "../console/shared/dom.js";
 
 /** @typedef {{line: number[][], length_m: number, exposure: number, advantages: string[]}} Route */
 /** @typedef {{link: string, routes: Route[], position: number[], progress: number}} Walk */

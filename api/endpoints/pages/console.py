@@ -30,7 +30,15 @@ from api.endpoints.pages.files import FOLDER, WebFiles, web_files
 from common import languages
 
 NAMES = ("contact", "alert", "watch", "check-in")
-CONSOLE = ("walk", "contacts", "report", "settings", "safety", "operate")
+CONSOLE = {
+    "walk": "console/walk/walk.js",
+    "contacts": "console/account/contacts.js",
+    "report": "console/reports/report.js",
+    "settings": "console/account/settings.js",
+    "safety": "console/account/safety.js",
+    "operate": "console/operate/operate.js",
+}
+"""The console's pages, each with the script that it starts with."""
 _WITH_MAP = ("alert", "watch", "walk", "report")
 _OPERATE = {
     "title": "Operate",
@@ -114,6 +122,7 @@ def _render(templates: Environment, name: str, branding: Branding) -> str:
     alone = {language: page_words.pop("without_script") for language, page_words in words.items()}
     return templates.get_template(f"{name}.html").render(
         name=name,
+        script=CONSOLE.get(name),
         texts=words,
         en=words["en"],
         alone=alone,
@@ -168,7 +177,7 @@ def _service_worker(files: WebFiles, current: Callable[[], Branding]) -> Route:
     """Return the service worker's route. It is at the root so that its scope covers all pages."""
     shared = map(files.address, ("look.css", "taps.js", "focus.js", "recheck.js"))
     kept = [*(f"/{name}" for name in CONSOLE), *shared, *files.of("console"), icons.MANIFEST]
-    worker = files.address("console/worker.js")
+    worker = files.address("console/shared/worker.js")
 
     async def answer(_request: Request) -> Response:
         # A new name or logo changes the script, so browsers also renew the pages that they keep.

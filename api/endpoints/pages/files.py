@@ -12,6 +12,7 @@ import re
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
+from urllib.parse import urljoin
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -29,6 +30,7 @@ TYPES = {
     ".svg": "image/svg+xml",
 }
 _NOT_SERVED = {"api-page", "manual", "node_modules", "playground"}
+_IMPORT = re.compile(r' from "(\.[\w./-]+\.js)";$', re.MULTILINE)
 CACHE_FOREVER = "public, max-age=31536000, immutable"
 
 
@@ -57,8 +59,8 @@ class WebFiles:
         """Return the URLs of a script and all its imports, so that browsers can preload them."""
         found = [script]
         for name in found:  # The list grows during the loop, so imports of imports are found too.
-            imports = re.findall(r' from "\./([\w-]+\.js)";$', self._files[name].decode(), re.M)
-            found += sorted({f"console/{other}" for other in imports} - set(found))
+            imports = _IMPORT.findall(self._files[name].decode())
+            found += sorted({urljoin(name, other) for other in imports} - set(found))
         return [self.address(name) for name in found]
 
     def of(self, folder: str) -> list[str]:

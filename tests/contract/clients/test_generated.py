@@ -16,5 +16,5 @@ def test_the_python_types_match_openapi() -> None:
 def test_the_console_has_the_current_typescript_client() -> None:
     node_modules()
     bundle = subprocess.check_output(("npm", "run", "--silent", "bundle"), cwd=REPOSITORY)
-    is_current = bundle == (REPOSITORY / "web/console/client.js").read_bytes()
+    is_current = bundle == (REPOSITORY / "web/console/shared/client.js").read_bytes()
     assert is_current, "run `make generate`"

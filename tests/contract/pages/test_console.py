@@ -46,7 +46,7 @@ async def test_text_typed_before_the_script_loads_is_searched(town: Town, page: 
         await has_typed.wait()
         await route.continue_()
 
-    await page.route("**/console/walk.js", hold)
+    await page.route("**/console/walk/walk.js", hold)
     await page.goto(f"{town.api.url}/walk", wait_until="commit")
     await page.get_by_role("combobox", name="To").fill("4th")
     # This element is the notice that shows until the script has loaded.

@@ -12,7 +12,7 @@ from playwright.async_api import Page
 from tests.support.served_town import Town
 
 CLOSED, HELP = (0xC1, 0x12, 0x1F), (0x0B, 0x6E, 0x4F)
-"""The colours of web/console/map-style.js by day."""
+"""The colours of web/console/map/map-style.js by day."""
 
 
 @pytest.fixture

@@ -34,7 +34,7 @@ RECORD_LOGS = """() => {
 }"""
 # Walks north along a line of 445 m with these steps, and returns each announcement with its metre.
 ANNOUNCEMENTS = """async ([steps, metres]) => {
-  const {Guide} = await import("/web/any/console/guidance.js");
+  const {Guide} = await import("/web/any/console/walk/guidance.js");
   const guide = new Guide([[0, 0], [0, 0.004]], steps);
   return metres.map((metre) => {
     guide.move({lon: 0, lat: metre / 111250, accuracy: 5});

@@ -10,7 +10,7 @@ from api.endpoints.pages.files import FOLDER
 
 
 def test_calling_codes_match_libphonenumber() -> None:
-    listed = re.findall(r"\b([A-Z]{2})(\d+)\b", (FOLDER / "console" / "phone.js").read_text())
+    listed = re.findall(r"\b([A-Z]{2})(\d+)\b", (FOLDER / "console/account/phone.js").read_text())
     assert {country: int(code) for country, code in listed} == {
         country: phonenumbers.country_code_for_region(country)
         for country in phonenumbers.SUPPORTED_REGIONS

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from api.endpoints.pages.console import CONSOLE, texts
-from api.endpoints.pages.files import FOLDER
+from api.endpoints.pages.files import FOLDER, web_files
 
 
 @pytest.mark.parametrize("name", CONSOLE)
@@ -13,13 +13,9 @@ def test_every_text_that_a_page_uses_is_defined(name: str) -> None:
     known = set(texts(name)["en"])
     page = "".join((FOLDER / f"{file}.html").read_text() for file in (name, "console", "help"))
     named = set(re.findall(r'data-(?:t|placeholder|aria-label)="(\w+)"', page))
-    scripts, seen = [f"{name}.js"], set()
-    while scripts:
-        if (script := scripts.pop()) not in seen:
-            seen.add(script)
-            text = (FOLDER / "console" / script).read_text()
-            scripts += re.findall(r'from "\./([\w-]+\.js)"', text)
-            named |= set(re.findall(r'\bt\("(\w+)"', text))
+    for address in web_files().modules(CONSOLE[name]):
+        script = FOLDER / address.split("/", 3)[3]
+        named |= set(re.findall(r'\bt\("(\w+)"', script.read_text()))
     assert named
     # Texts for moderators and operators are English only, and are written in the scripts.
     assert named - known == set()

@@ -1,0 +1,104 @@
+// The dialog to sign in, sign up, or take another password.
+
+import { showDialog } from "../shared/dialog.js";
+import { byId, make, say } from "../shared/dom.js";
+import { addressArgument } from "./own-account.js";
+import { showCallingCode, withCallingCode } from "./phone.js";
+import { askCode, resetPassword, signIn, signUp } from "./session.js";
+import { language, reason, t } from "../shared/words.js";
+
+const dialog = byId("sign-in");
+
+// Which form is shown: sign_in, or sign_up and reset_password, which need a code first.
+let form = "sign_in";
+let isCodeSent = false;
+
+const address = async () => addressArgument(await withCallingCode(byId("address").value));
+
+function show(name) {
+  form = name;
+  isCodeSent = false;
+  draw();
+}
+
+function draw() {
+  const needsPassword = form === "sign_in" || isCodeSent;
+  say(byId("sign-in-title"), t(form));
+  say(byId("sign-in-trouble"), "");
+  byId("sign-up-consent").hidden = form !== "sign_up" || isCodeSent;
+  byId("code-field").hidden = !isCodeSent;
+  byId("password-field").hidden = !needsPassword;
+  byId("password").autocomplete = form === "sign_in" ? "current-password" : "new-password";
+  byId("password-label").textContent = t(form === "sign_in" ? "password" : "new_password");
+  byId("sign-in-go").textContent = t(needsPassword ? form : "send_code");
+  byId("sign-in-other").textContent = t(form === "sign_in" ? "sign_up" : "sign_in");
+  byId("sign-in-forgot").hidden = form !== "sign_in";
+}
+
+async function go() {
+  const password = byId("password").value;
+  const code = byId("code").value.trim();
+  if (form === "sign_in") {
+    await signIn(await address(), password);
+  } else if (!isCodeSent) {
+    const recipient = await address();
+    if ((await askCode(recipient, form, language)).has_provider === false) {
+      say(byId("sign-in-trouble"), t(recipient.email ? "no_provider_email" : "no_provider_sms"));
+      return false;
+    }
+    isCodeSent = true;
+    draw();
+    byId("code").focus();
+    return false;
+  } else if (form === "sign_up") {
+    await signUp(await address(), code, password, language);
+  } else {
+    await resetPassword(await address(), code, password);
+    await signIn(await address(), password);
+  }
+  return true;
+}
+
+async function offerSafetyCheck() {
+  const buttons = [{ label: t("safety_check"), value: "open", isMain: true }, { label: t("not_now") }];
+  if (await showDialog(t("reset_done"), make("p", {}, t("reset_remains")), buttons)) {
+    location.replace("/safety");
+  }
+}
+
+// Resolves to whether somebody has signed in.
+export function signInDialog(why) {
+  show("sign_in");
+  say(byId("sign-in-why"), why);
+  dialog.returnValue = "";
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.onclose = () => {
+      byId("password").value = byId("code").value = "";
+      resolve(dialog.returnValue === "done");
+      // Do not interrupt somebody who signed in for a reason, such as an SOS.
+      if (dialog.returnValue === "done" && form === "reset_password" && !why && location.pathname !== "/safety") {
+        offerSafetyCheck();
+      }
+    };
+  });
+}
+
+showCallingCode(byId("address"));
+byId("sign-in-other").onclick = () => show(form === "sign_in" ? "sign_up" : "sign_in");
+byId("sign-in-forgot").onclick = () => show("reset_password");
+byId("sign-in-close").onclick = () => dialog.close("");
+dialog.querySelector("form").onsubmit = async (event) => {
+  event.preventDefault();
+  const button = byId("sign-in-go");
+  button.disabled = true;
+  say(byId("sign-in-trouble"), "");
+  try {
+    if (await go()) {
+      dialog.close("done");
+    }
+  } catch (error) {
+    say(byId("sign-in-trouble"), reason(error));
+  }
+  button.disabled = false;
+};

@@ -1,0 +1,16 @@
+// @ts-check
+// Tell the walker which addresses our messages do not reach: those of her contacts, and her own.
+
+import { t } from "../shared/words.js";
+
+/**
+ * Return what is wrong with each address, and the remedy. The text is empty if there is no such address.
+ * @param {{name: string | null, channel: string, text_start_to: string | null}[] | null | undefined} addresses
+ */
+export const unreachableText = (addresses) =>
+  (addresses ?? [])
+    .flatMap(({ name, channel, text_start_to: number }) => [
+      name ? t("unreachable_contact", { name }) : t(`unreachable_${channel}`),
+      number ? t("unreachable_start", { number }) : t("unreachable_check"),
+    ])
+    .join(" ");

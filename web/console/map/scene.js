@@ -1,0 +1,86 @@
+// @ts-check
+// The contents of the map on /walk. They are stored here and not in the map itself, because the page must also work before the map has
+// loaded, or if it cannot load.
+
+import { byId, say } from "../shared/dom.js";
+import { t } from "../shared/words.js";
+import { openMap } from "./map.js";
+
+/** @typedef {import("../shared/geometry.js").Point | null} Mark */
+
+/** At this zoom the map shows every street and the next few corners. */
+const ZOOM = 16;
+
+/** @type {any} */
+let map = null;
+/** @type {{lines: object[], from: Mark, to: Mark, here: Mark, hour: number | null, departure: string | null, view: number[][] | null, zoom: number}} */
+const state = { lines: [], from: null, to: null, here: null, hour: null, departure: null, view: null, zoom: ZOOM };
+
+/** Return the map's padding, which keeps routes clear of the bottom panel (#sheet), its buttons and the panel with the next turn. */
+function padding() {
+  const [whole, sheet, turn, button] = ["map", "sheet", "turn", "find-help"].map((id) => byId(id).getBoundingClientRect());
+  if (sheet.width < whole.width * 0.7) {
+    return { top: 72, bottom: 72, left: sheet.right - whole.left + 56, right: 150 };
+  }
+  // The destination's pin needs room above the route.
+  const top = turn.height + 58;
+  const bottom = Math.min(sheet.height + button.height + 28, whole.height - top - 40);
+  return { top, bottom: Math.max(0, bottom), left: 36, right: 36 };
+}
+
+export const scene = {
+  get hasView() {
+    return state.view !== null;
+  },
+
+  /** @param {object[]} lines @param {Mark} from @param {Mark} to */
+  draw(lines, from, to) {
+    Object.assign(state, { lines, from, to });
+    map?.setWalks(lines);
+    map?.mark("from", from);
+    map?.mark("to", to);
+  },
+
+  /** @param {Mark} here */
+  setHere(here) {
+    state.here = here;
+    map?.mark("here", here);
+  },
+
+  /** Show the risk of this hour of the week, and the closures at the departure. @param {number} hour @param {string | null} departure */
+  setHour(hour, departure) {
+    Object.assign(state, { hour, departure });
+    map?.setHour(hour);
+    map?.setDeparture(departure);
+  },
+
+  /** Move and zoom the map so that all these [lon, lat] points are visible. @param {number[][]} view */
+  fit(view, zoom = ZOOM) {
+    Object.assign(state, { view, zoom });
+    map?.show(view, { padding: padding(), zoom });
+  },
+
+  /** Fit the map to the points of the last `fit` again. Call this after the bottom panel has changed its height. */
+  refit() {
+    if (state.view) {
+      scene.fit(state.view, state.zoom);
+    }
+  },
+
+  /** @param {{city?: string, bounds?: number[], centre?: number[], onclick: (at: any) => void, ondrag: () => void}} options */
+  async open(options) {
+    // Pass the height of the turn panel to CSS, which keeps the map's attribution visible below it.
+    new ResizeObserver(() => byId("map").style.setProperty("--turn-height", `${byId("turn").offsetHeight}px`)).observe(byId("turn"));
+    map = await openMap(byId("map"), { label: t("map_label"), hour: state.hour, ...options }).catch(() => null);
+    document.body.classList.toggle("no-map", !map);
+    say(byId("no-map"), map ? "" : t("no_map"));
+    scene.draw(state.lines, state.from, state.to);
+    scene.setHere(state.here);
+    if (state.hour !== null) {
+      scene.setHour(state.hour, state.departure);
+    }
+    if (state.view) {
+      map?.show(state.view, { padding: padding(), zoom: state.zoom, isInstant: true });
+    }
+  },
+};

@@ -1,0 +1,33 @@
+// @ts-check
+// Operators sign in with a token from `saferoute token`. The token is kept in sessionStorage, so only this browser tab has it.
+
+import { rpc } from "../shared/call.js";
+
+const KEY = "operator";
+
+export const isOperator = () => sessionStorage.getItem(KEY) !== null;
+export const leave = () => sessionStorage.removeItem(KEY);
+
+export const isRefusal = ({ status }) => status === 401 || status === 403;
+
+// Sign in by storing the token. If the server does not accept it as an operator's token, throw a SafeRouteError and store nothing.
+// Other failures let the operator in, because the page must be able to show that the primary is down.
+export async function enter(token) {
+  await asOperator("operator_concerns", {}, token).catch((error) => {
+    if (isRefusal(error)) {
+      throw error;
+    }
+  });
+  sessionStorage.setItem(KEY, token);
+}
+
+// An operator's token has no id, so the server would refuse an idempotency key.
+export const asOperator = (name, given = {}, bearer = sessionStorage.getItem(KEY)) => rpc(name, given, { bearer, idempotencyKey: null });
+
+/** Resolve to the nodes of Redis, or to null, so that a failure of this request hides no other check. */
+export const redisNodes = () =>
+  fetch("/operate/redis", { headers: { Authorization: `Bearer ${sessionStorage.getItem(KEY)}` }, signal: AbortSignal.timeout(3000) })
+    .then((answer) => (answer.ok ? answer.json() : null))
+    .catch(() => null);
+
+export const manual = (page) => `/manual/${page}`;

@@ -1,0 +1,89 @@
+// Tell of an incident, and see what became of it. Moderators decide on the same page.
+
+import { rpc } from "../shared/call.js";
+import { centreOf, currentCity } from "../shared/city.js";
+import { now } from "../shared/clock.js";
+import { byId, make, say } from "../shared/dom.js";
+import { begin, onPerson, reason, signedIn } from "../shared/frame.js";
+import { openMap } from "../map/map.js";
+import { beginModerating } from "./moderate.js";
+import { PlaceField, whereAmI } from "../plan/places.js";
+import { clock, t } from "../shared/words.js";
+
+let map = null;
+begin();
+const city = await currentCity();
+const near = () => city && centreOf(city);
+const place = new PlaceField("place", { near, onplace: showPlace });
+
+function showPlace(at) {
+  map?.mark("to", at);
+  if (at) {
+    map?.goTo(at);
+  }
+}
+
+// What the field of a time shows: the clock of this device, without a zone.
+const local = (moment) => new Date(moment - new Date(moment).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+
+async function showMine() {
+  const reports = await rpc("my_incident_reports");
+  byId("mine").hidden = !reports.length;
+  const takeBack = (report_id) => rpc("withdraw_incident_report", { report_id }).then(showMine, (error) => say(byId("trouble"), reason(error)));
+  byId("reports").replaceChildren(...reports.map(({ report_id, kind, state, reason: answer, occurred_at: at, note }) =>
+    make("li", {}, make("div", { class: "who" },
+      make("strong", {}, t(`kind_${kind}`)), make("span", { class: "soft" }, clock(at)), make("span", { class: `tag ${state}` }, t(`state_${state}`)),
+      note ? make("q", {}, note) : null, answer ? make("span", { class: "why" }, t("answer", { text: answer })) : null),
+      state === "withdrawn" ? null : make("button", { type: "button", class: "quiet", onclick: () => takeBack(report_id) }, t("take_back")))));
+}
+
+async function tell() {
+  const kind = document.querySelector("[name=kind]:checked")?.value;
+  if (!kind || !place.place) {
+    say(byId("trouble"), t(kind ? "say_where" : "say_what"));
+    return;
+  }
+  if (!(await signedIn(t("why_sign_in")))) {
+    return;
+  }
+  const { lon, lat } = place.place;
+  const occurred_at = new Date(byId("at").value || now()).toISOString();
+  await rpc("report_incident", { report_id: crypto.randomUUID(), kind, lon, lat, occurred_at, note: byId("note").value });
+  byId("incident").reset();
+  byId("at").value = local(now());
+  place.set(null);
+  say(byId("thanks"), t("thanks"));
+  await showMine();
+}
+
+byId("incident").onsubmit = async (event) => {
+  event.preventDefault();
+  byId("send").disabled = true;
+  say(byId("trouble"), "");
+  say(byId("thanks"), "");
+  await tell().catch((error) => say(byId("trouble"), reason(error)));
+  byId("send").disabled = false;
+};
+byId("place-here").onclick = async () => {
+  const here = await whereAmI();
+  if (here) {
+    await place.setPoint(here);
+  } else {
+    say(byId("trouble"), t("position_refused"));
+  }
+};
+
+beginModerating(() => map);
+byId("at").value = local(now());
+onPerson((person) => (person ? showMine().catch((error) => say(byId("trouble"), reason(error))) : (byId("mine").hidden = true)));
+map = await openMap(byId("map"), { label: t("map_label"), city: city?.name, bounds: city?.bounds, centre: city?.centre, onclick: (at) => place.setPoint(at) }).catch(() => null);
+document.body.classList.toggle("has-map", map !== null);
+say(byId("no-map"), map ? "" : t("no_map"));
+showPlace(place.place);
+// Start from where she is, if the browser already allows that and she has not begun to name another place.
+if ((await navigator.permissions?.query({ name: "geolocation" }).catch(() => null))?.state === "granted") {
+  const here = await whereAmI();
+  if (here && !place.place && !byId("place").value) {
+    await place.setPoint(here);
+  }
+}

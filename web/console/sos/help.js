@@ -1,0 +1,392 @@
+// @ts-check
+// The SOS button, and the display of an open alert on every page. The SOS is sent at the first tap.
+// The countdown during which it can be cancelled runs on the server, so contacts are alerted even
+// if the phone is stolen or its battery dies.
+
+import { askToSignIn, onPerson } from "../account/account.js";
+import { person } from "../account/session.js";
+import { rpc } from "../shared/call.js";
+import { currentCity, phoneTimeZone, refreshLocalFacts } from "../shared/city.js";
+import { now } from "../shared/clock.js";
+import { showDialog } from "../shared/dialog.js";
+import { byId, dialogById, inputById, make, say } from "../shared/dom.js";
+import { onSosSent, outbox } from "../shared/outbox.js";
+import { lastFix, pointOf, USABLE_MS, whereAmI } from "../shared/position.js";
+import { preference, recall, remember } from "../shared/preferences.js";
+import { ring } from "../shared/sound.js";
+import { reason, t } from "../shared/words.js";
+import { showHelpNearby } from "../walk/nearby.js";
+import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "../walk/tracking.js";
+import { beginAlertPositions } from "./alert-positions.js";
+import { followAfterEnd, rpcWithCode } from "./codes.js";
+import { drawEmergencyLinks, refreshHelp } from "./emergency.js";
+import { isFollowed, isOpen, isUnconfirmed, storeAlert, storedAlert } from "./help-store.js";
+import { drawBar, drawDialog } from "./help-view.js";
+import { isOfWatch } from "./help-words.js";
+import { silenceWhile } from "./silence.js";
+import { beginSilentButton } from "./silent-button.js";
+
+const POLL_MS = 2000;
+const FIND_MS = 10000;
+const FRESH_FIX_MS = 60000;
+/** If a call about an alert gets no response within this time, the page says so, although the request keeps running. */
+const SLOW_MS = 4000;
+
+/**
+ * The current alert, as last returned by the server. Besides the server's states, this page uses its own: sending, unsent, withdrawn,
+ * signed_out and failed. The page also adds `isHere`, which is true if the SOS or the walk began on this device, and
+ * `isKnownUnheard` if nobody can have been alerted. A missing response alone does not prove that. `needsSignIn` means that the
+ * server has refused the page's token, and `lacksPosition` that the GPS has given no position since the SOS.
+ * @type {any}
+ */
+let alert = null;
+let isPolling = false;
+let isEnding = false;
+/** The id of the last withdrawn SOS whose cancellation has reached the server. @type {unknown} */
+let cancelledId = null;
+/** Settles once the newest SOS is in the queue, from which it can then be withdrawn. @type {Promise<unknown>} */
+let queuing = Promise.resolve();
+
+/** Return whether the walker has raised a silent SOS here, so that the page must make no sound and show no alert. */
+const isHiding = () => Boolean(alert?.silent) && (isFollowed(alert) || Boolean(alert.isSent));
+
+/** @param {any} next */
+function show(next) {
+  alert = next;
+  storeAlert(isFollowed(alert) ? alert : null);
+  draw();
+}
+
+/** Show the server's response, unless the walker has ended the alert or raised another meanwhile. @param {string} id @param {any} next */
+function update(id, next) {
+  if (alert?.alert_id === id && isFollowed(alert)) {
+    show({ ...alert, ...next });
+  }
+}
+
+function openDialog() {
+  say(byId("help-trouble"), "");
+  draw();
+  dialogById("help").showModal();
+}
+
+/**
+ * Return the arguments of an SOS.
+ * @param {import("../shared/position.js").Fix | null} fix
+ * @param {boolean} silent
+ */
+function newCall(fix, silent) {
+  const position = fix && { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy };
+  const call = { alert_id: crypto.randomUUID(), raised_at: new Date(now()).toISOString(), journey_id: ownWalk()?.journey_id };
+  return { ...call, ...position, time_zone: phoneTimeZone(), ...(silent && { silent }) };
+}
+
+/**
+ * Add a position to an SOS that was sent without waiting for the GPS. The server sends it to the contacts whose message lacked it.
+ * @param {string} id
+ * @param {import("../shared/position.js").Fix | null} fix
+ */
+async function addPosition(id, fix) {
+  update(id, { lacksPosition: !fix });
+  if (!fix || alert?.alert_id !== id || isEnding) {
+    return;
+  }
+  if (isUnconfirmed(alert)) {
+    await outbox.amend(({ name, given }) => name === "raise_sos" && given.alert_id === id, {
+      lon: fix.lon,
+      lat: fix.lat,
+      accuracy_m: fix.accuracy,
+    });
+  } else if (isOpen(alert)) {
+    await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
+  }
+}
+
+/** Show that the server has an SOS. The token of an ended session can send one, but not follow it. @param {string} id @param {any} answer */
+async function confirm(id, answer) {
+  const next = (await person()) ? answer : { state: "signed_out", isSent: answer.told > 0 };
+  if (alert?.alert_id === id && (isUnconfirmed(alert) || alert.state === "signed_out")) {
+    show({ ...alert, ...next });
+  }
+}
+
+/** Queue the last known position with its time. In the SOS itself, contacts would take it for her current position. */
+async function queueOldPosition() {
+  const fix = lastFix(USABLE_MS);
+  if (fix) {
+    await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
+  }
+}
+
+/** Send an SOS. Throws only if the queue's further attempts cannot help. @param {any} call */
+async function sendSos(call) {
+  const queued = person().then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
+  queuing = queued.catch(() => null);
+  queued.then(() => call.lon ?? queueOldPosition()).catch(() => null);
+  const isFinal = (error) => error.status === 401 || (!error.isPassing && error.code?.startsWith("SR"));
+  await (await queued).attempt.catch((error) => (isFinal(error) ? Promise.reject(error) : noteUnsent(call.alert_id)));
+}
+
+/** @param {string} id */
+const noteUnsent = (id) => isUnconfirmed(alert) && update(id, { state: "unsent" });
+
+/** Stop what the page is saying, and close the dialogs that would give the walker away. */
+function hide() {
+  window.speechSynthesis?.cancel();
+  for (const id of ["help", "nearby", "warning"]) {
+    dialogById(id).close();
+  }
+}
+
+/** @param {"sos" | "silent" | "drill"} kind */
+export async function callForHelp(kind = "sos") {
+  const drill = kind === "drill";
+  const present = kind === "silent" ? hide : openDialog;
+  // Until the countdown has ended, a second tap sends nothing, unless it makes the SOS silent. After that, a tap sends another SOS, which
+  // notifies the contacts that help is still needed.
+  const isRepeated = (isUnconfirmed(alert) || alert?.state === "countdown") && !alert.drill && (kind !== "silent" || alert.silent);
+  if (isRepeated || (drill && (isOpen(alert) || isHiding()))) {
+    present();
+    return;
+  }
+  const fix = lastFix(FRESH_FIX_MS) ?? (drill ? await whereAmI(1500) : null);
+  const call = newCall(fix, kind === "silent" || isHiding());
+  const { alert_id, raised_at, silent } = call;
+  const isFirst = !isOpen(alert) || alert.drill;
+  // Nothing is awaited before the dialog opens, and a fault in drawing it cannot stop the SOS.
+  const sending = drill ? rpc("raise_drill", { ...call, accuracy_m: undefined }).then((answer) => update(alert_id, answer)) : sendSos(call);
+  show({ alert_id, raised_at, state: "sending", drill, silent, isHere: true, isKnownUnheard: isFirst && !navigator.onLine });
+  present();
+  setTimeout(() => drill || noteUnsent(alert_id), SLOW_MS);
+  const locating = fix || drill ? null : whereAmI(20000).catch(() => null);
+  try {
+    await sending;
+  } catch (error) {
+    update(alert_id, {
+      state: error.status === 401 ? "signed_out" : "failed",
+      isKnownUnheard: isFirst && !error.isPassing && Boolean(error.code),
+    });
+    if (alert?.state === "failed") {
+      say(byId("help-trouble"), reason(error));
+    }
+  }
+  if (locating) {
+    await addPosition(alert_id, await locating);
+  }
+}
+
+async function poll() {
+  if (!isFollowed(alert) || isPolling || isEnding) {
+    return;
+  }
+  const { alert_id } = alert;
+  alert.lacksPosition &&= !lastFix(FRESH_FIX_MS);
+  // A poll can overtake the SOS. Its "not found" then says nothing about the alert, even if it arrives after the SOS was confirmed.
+  const wasConfirmed = !isUnconfirmed(alert);
+  isPolling = true;
+  const slow = setTimeout(() => isUnconfirmed(alert) || update(alert_id, { isStale: true }), SLOW_MS);
+  try {
+    update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false, needsSignIn: false });
+    if (alert?.ended_at && alert.isHere && !alert.drill) {
+      await followAfterEnd(alert.ended_at);
+    }
+    // The alert's bar disappears now, which alone would not tell the walker that the contacts are no longer being alerted.
+    if (["lapsed", "resolved"].includes(alert?.state) && !alert.silent && !alert.drill) {
+      openDialog();
+    }
+  } catch (error) {
+    if (error.status === 401 && isUnconfirmed(alert)) {
+      update(alert_id, { state: "signed_out" });
+    } else if (error.status === 401) {
+      const hasBegun = alert?.state === "countdown" && Date.parse(alert.told_from) < now();
+      update(alert_id, { needsSignIn: true, ...(hasBegun && { state: "active" }) });
+    } else if (wasConfirmed) {
+      update(alert_id, error.code === "SR090" ? { state: "resolved", closed_by: null } : { isStale: true });
+    } else if (isUnconfirmed(alert) && now() - Date.parse(alert.raised_at) > SLOW_MS) {
+      update(alert_id, { state: "unsent" });
+    }
+  } finally {
+    clearTimeout(slow);
+    isPolling = false;
+  }
+}
+
+/**
+ * Ask the server for an open alert that this page did not raise, and show it. Such an alert may have been raised by the server's automatic
+ * checks of the walk, by a tracker app or on another device.
+ */
+async function findAlert() {
+  if (isOpen(alert) || !(await person())) {
+    return;
+  }
+  try {
+    const [found] = (await rpc("who_can_see_me")).alerts;
+    const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
+    const stored = status && (alert?.isSent ? alert : await storedAlert());
+    if (isOpen(status) && !isOpen(alert)) {
+      const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
+      const isOfOwnWalk = [tracking.walk, tracking.ended].some(
+        (walk) => walk && !walk.isElsewhere && walk.journey_id === status.journey_id,
+      );
+      show({ ...status, isHere: isFromOtherTab || isOfOwnWalk });
+      if (isOfWatch(alert)) {
+        ring();
+      }
+    }
+  } catch {
+    // Ignore the error, because this function runs again every FIND_MS.
+  }
+}
+
+/**
+ * Ask a walker whose arrival is overdue whether she is home. If she fell asleep now, the watch would raise the next alarm. Resolves to
+ * whether she was asked.
+ * @param {string} [code] The code that ended the alert. It ends the walk too.
+ */
+async function offerArrival(code) {
+  if (!tracking.walk || !(Date.parse(tracking.watch?.expected_at) < now())) {
+    return false;
+  }
+  dialogById("help").close();
+  const buttons = [{ label: t("end_home"), value: "home", isMain: true }, { label: t("keep_walking") }];
+  if (await showDialog(t("help_resolved"), [make("p", {}, t("still_watched"))], buttons)) {
+    await endWalk(true, code);
+  }
+  return true;
+}
+
+/** @param {"cancel_sos" | "resolve_alert"} name */
+async function end(name) {
+  const { alert_id } = alert;
+  const said_at = new Date(Math.max(now(), Date.parse(alert.received_at) + 1 || 0)).toISOString();
+  const code = inputById("cancel-code").value || undefined;
+  say(byId("help-trouble"), "");
+  if (recall("hasCode") && !code) {
+    openDialog();
+    byId("cancel-code").focus();
+    return;
+  }
+  isEnding = true;
+  const slow = setTimeout(() => {
+    if (isOpen(alert)) {
+      openDialog();
+      say(byId("help-trouble"), t("help_not_ended"));
+    }
+  }, SLOW_MS);
+  try {
+    // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
+    // code that is required to cancel. Only the server can check that code.
+    if (isUnconfirmed(alert) && !recall("hasCode")) {
+      await queuing;
+      await outbox.withdrawSos(alert_id, said_at);
+      show({ alert_id, state: "withdrawn" });
+    } else {
+      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false, needsSignIn: false });
+      if (isOpen(alert)) {
+        openDialog();
+        say(byId("help-trouble"), t("help_goes_on"));
+        return;
+      }
+      tracking.endedAlertId = alert_id;
+      refreshWatch();
+      if (!alert.drill && (await offerArrival(code))) {
+        return;
+      }
+    }
+    openDialog();
+  } catch (error) {
+    if (error.code === "SR093") {
+      remember("hasCode", true);
+    }
+    openDialog();
+    say(byId("help-trouble"), error.isPassing ? t("help_not_ended") : reason(error));
+  } finally {
+    clearTimeout(slow);
+    isEnding = false;
+    inputById("cancel-code").value = "";
+  }
+}
+
+function draw() {
+  drawBar(alert);
+  byId("sos").dataset.state = isHiding() || (isOpen(alert) && !isOfWatch(alert)) ? alert.state : "";
+  drawEmergencyLinks();
+  refreshLocalFacts().then(drawEmergencyLinks);
+  if (alert) {
+    drawDialog(alert, alert.state === "withdrawn" && alert.alert_id === cancelledId);
+  }
+}
+
+/** Hide the current alert and remove it from the browser's storage. This is called when the person signs out. */
+export const forgetAlert = () => show(null);
+
+export async function beginHelp() {
+  silenceWhile(isHiding);
+  byId("sos").onclick = () => callForHelp();
+  beginSilentButton(() => callForHelp("silent"));
+  byId("alert-open").onclick = openDialog;
+  byId("help-cancel").onclick = () => end("cancel_sos");
+  byId("help-safe").onclick = byId("alert-safe").onclick = () => end("resolve_alert");
+  byId("cancel-code").onkeydown = ({ key }) => {
+    if (key === "Enter" && !isEnding) {
+      end(byId("help-safe").hidden ? "cancel_sos" : "resolve_alert");
+    }
+  };
+  byId("help-nearby").onclick = showHelpNearby;
+  byId("help-close").onclick = () => {
+    dialogById("help").close();
+    // She has read why her silent SOS failed, so the bar need not say so any longer.
+    if (alert?.silent && !isHiding()) {
+      forgetAlert();
+    }
+  };
+  byId("nearby-close").onclick = () => dialogById("nearby").close();
+  byId("help-sign-in").onclick = async () => {
+    const { drill, silent, isSent = isOpen(alert) } = alert;
+    if ((await askToSignIn(t(isSent ? "help_needs_sign_in" : "sos_why"))) && !isSent) {
+      await callForHelp(drill ? "drill" : silent ? "silent" : "sos");
+    }
+  };
+  let previous = null;
+  onPerson((who) => {
+    // The server would not show the previous person's alert, and the page would take that for its end.
+    if (who && previous && who !== previous) {
+      forgetAlert();
+      dialogById("help").close();
+    }
+    previous = who ?? previous;
+    return who && Promise.all([refreshHelp(), findAlert()]);
+  });
+  // Polling cannot confirm a queued SOS if the access token has expired, because only raise_sos accepts such a token.
+  onSosSent(confirm);
+  outbox.onOutcome(({ call, isFinal }) => {
+    if (isFinal && call.name === "cancel_sos") {
+      cancelledId = call.given.alert_id;
+    }
+  });
+  addEventListener("online", () => update(alert?.alert_id, { isKnownUnheard: false }));
+  // Only the device that the walker carries may send positions. A computer left open at home would send the contacts there.
+  beginAlertPositions(() => isOpen(alert) && !isUnconfirmed(alert) && alert.isHere && !alert.drill);
+  let hadEnded = false;
+  onTracking(() => {
+    if (tracking.watch?.state === "alarm" && alert?.alert_id !== tracking.watch.alert_id) {
+      findAlert();
+    }
+    // Ending the walk does not end an open alert, so open the dialog, in which the walker can end the alert too.
+    if (tracking.ended && !hadEnded && isOpen(alert) && !alert.silent) {
+      openDialog();
+    }
+    hadEnded = tracking.ended !== null;
+  });
+  setInterval(() => (isOpen(alert) || alert?.silent || dialogById("help").open) && draw(), 500);
+  setInterval(poll, POLL_MS);
+  setInterval(() => document.hidden || findAlert(), FIND_MS);
+  document.addEventListener("visibilitychange", () => document.hidden || findAlert());
+  currentCity().then(draw);
+  const stored = await storedAlert();
+  if (!alert && isFollowed(stored)) {
+    show(stored);
+  }
+  draw();
+  await poll();
+}

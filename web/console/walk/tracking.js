@@ -1,0 +1,397 @@
+// @ts-check
+// The walk in progress and its watch, which is the server's monitoring of the walk. Every page of
+// the console runs this module, so positions are sent whichever page is open.
+//
+// A walk that began on another device is shown too, but this one sends no positions for it until she continues here. A computer left
+// open at home would otherwise make her arrive.
+
+import { onPerson } from "../account/account.js";
+import { person } from "../account/session.js";
+import { rpc } from "../shared/call.js";
+import { now } from "../shared/clock.js";
+import { outbox, sendPoint } from "../shared/outbox.js";
+import { isDue, noteFix, pointOf, whereAmI } from "../shared/position.js";
+import { remember } from "../shared/preferences.js";
+import { read, remove, write } from "../shared/store.js";
+import { followAfterEnd, rpcWithCode } from "../sos/codes.js";
+import { deadlineOf } from "./due.js";
+import { keepScreenOn } from "./screen.js";
+import { isOutdated, walkOf } from "./watched-walk.js";
+
+/** @typedef {"screen" | "tracker" | "time"} WatchBy */
+/** @typedef {{lon: number, lat: number, name: string}} Place */
+/**
+ * @typedef {object} Walk
+ * @property {string} journey_id
+ * @property {string | null} [person] The walker's id. It is missing, as are `route` and `watchBy`, if an earlier release stored the walk.
+ * @property {Place | null} to
+ * @property {number[][]} line It is empty if the walk has no route.
+ * @property {boolean} [isElsewhere] Whether the walk belongs to another device. Such a walk is not stored.
+ * @property {boolean} [wasHere] Whether another device has taken the walk over from this page.
+ * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
+ * @property {WatchBy} [watchBy]
+ * @property {string | null} [routeDeadline] A deadline that the page named for the route. She did not choose it, so a new route moves it.
+ * @property {number} [startedAt] When she tapped Start, if she did so on this device.
+ * @property {string} [link]
+ * @property {boolean} [linkShowsRoute]
+ */
+
+const POLL_MS = 5000;
+const FIND_MS = 10000;
+const GOOD_ACCURACY_M = 70;
+/**
+ * Request a position at least this often. Browsers report no positions while the phone stands still, and the server raises an alarm if it
+ * receives none for too long.
+ */
+const HEARTBEAT_MS = 30000;
+/** The end of a walk with a code waits at most this long for the queued positions to be sent. */
+const FLUSH_MS = 2000;
+/** A page that wakes up holds its positions back for at most this long, to learn whether another device has taken over. */
+const RESUME_MS = 2000;
+
+export const tracking = {
+  /** @type {Walk | null} */
+  walk: null,
+  /** The last response of my_watch. @type {any} */
+  watch: null,
+  /** The error of the last my_watch call, or null. @type {any} */
+  failure: null,
+  /** Whether the call that starts the watch is still in the outbox. */
+  isUnconfirmed: false,
+  /** A new deadline that is still in the outbox, or "". */
+  queuedDeadline: "",
+  isLocationDenied: false,
+  /**
+   * The time of the newest accurate position that the server has accepted from this page. It is tracked here because `my_watch` can lag
+   * behind by up to 15 s.
+   */
+  deliveredAt: 0,
+  /** The time of the newest position that a tracker app has added to a walk. */
+  trackedAt: 0,
+  /** The alert that she has just ended. The watch takes some seconds to follow. */
+  endedAlertId: "",
+  /**
+   * The walk that has just ended. With `isUnwatched`, only its watch has, because somebody else has closed the alarm.
+   * @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number, wasWatched: boolean, isUnwatched: boolean} | null}
+   */
+  ended: null,
+};
+
+/** @type {(() => unknown)[]} */
+const listeners = [];
+/** @type {number | null} */
+let sensor = null;
+/** @type {import("../shared/position.js").Fix | null} */
+let lastSent = null;
+/** Counts changes to the watch. If the count changes during a poll, the poll's response may be out of date and is ignored. */
+let writes = 0;
+let isPolling = false;
+/** @type {Promise<unknown> | undefined} */
+let resuming;
+/** The ids of the walks that this page has ended. A slow response may still list them as running. */
+const endedIds = new Set();
+
+/** Return the walk for which this device sends positions, or null. */
+export const ownWalk = () => (tracking.walk?.isElsewhere ? null : tracking.walk);
+
+/** Call `listener` whenever the walk, its watch or the position changes. @param {() => unknown} listener */
+export const onTracking = (listener) => listeners.push(listener);
+
+function announce() {
+  for (const listener of listeners) {
+    listener();
+  }
+}
+
+/**
+ * Call an API function that changes the current walk's watch, and store the updated watch that it returns.
+ * @param {string} name
+ * @param {object} given
+ */
+export async function changeWatch(name, given = {}) {
+  const watch = await rpc(name, { journey_id: tracking.walk?.journey_id, ...given });
+  writes++;
+  await takeWatch(watch);
+}
+
+/** @param {any} watch */
+async function takeWatch(watch) {
+  if (watch.state === "alarm") {
+    // The alarm may have joined a silent alert, which the page must not show.
+    const alert = await rpc("alert_status", { alert_id: watch.alert_id }).catch(() => null);
+    watch.isSilent = alert ? alert.silent : tracking.watch?.isSilent;
+  }
+  if (watch.journey_id !== tracking.walk?.journey_id) {
+    return;
+  }
+  tracking.watch = watch;
+  remember("deadline", { journey_id: watch.journey_id, at: deadlineOf(watch) });
+  tracking.failure = null;
+  if (watch.state === "ended") {
+    // The end of a walk needs no code at its destination.
+    if (!watch.is_at_destination && ownWalk()) {
+      await followAfterEnd(watch.ended_at);
+    }
+    await finish(["arrived", "last_seen_at_destination"].includes(watch.reason), Date.parse(watch.ended_at));
+  } else {
+    announce();
+  }
+}
+
+/** @param {Partial<Walk>} changes */
+export async function changeWalk(changes) {
+  if (tracking.walk) {
+    tracking.walk = { ...tracking.walk, ...changes };
+    if (ownWalk()) {
+      await write("walk", tracking.walk);
+    }
+    holdScreen();
+    announce();
+  }
+}
+
+/** @param {import("../shared/position.js").Fix} fix */
+async function record(fix) {
+  tracking.isLocationDenied = false;
+  announce();
+  await resuming;
+  const walk = ownWalk();
+  if (!walk || !isDue(fix, lastSent)) {
+    return;
+  }
+  lastSent = fix;
+  if (!(await person())) {
+    return;
+  }
+  if ((await sendPoint(walk.journey_id, await pointOf(fix))) && fix.accuracy <= GOOD_ACCURACY_M) {
+    tracking.deliveredAt = Math.max(tracking.deliveredAt, fix.at);
+    announce();
+  }
+}
+
+function listenToSensor() {
+  stopSensor();
+  /** @param {GeolocationPositionError} error */
+  const failed = (error) => {
+    tracking.isLocationDenied = error.code === error.PERMISSION_DENIED;
+    announce();
+  };
+  sensor = navigator.geolocation.watchPosition((position) => record(noteFix(position)), failed, { enableHighAccuracy: true });
+}
+
+function stopSensor() {
+  if (sensor !== null) {
+    navigator.geolocation.clearWatch(sensor);
+    sensor = null;
+  }
+}
+
+/** Keep the screen on if this page is responsible for sending the walk's positions (`watchBy` is "screen"). */
+const holdScreen = () => keepScreenOn(ownWalk() !== null && (ownWalk()?.watchBy ?? "screen") === "screen", announce);
+
+/** Show the route and destination that another tab or device has given to the walk. @param {any} watch */
+async function followRouteChange(watch) {
+  if (watch.route && watch === tracking.watch && isOutdated(tracking.walk, watch)) {
+    // Another tab has stored its directions. Those of another device are not known.
+    const stored = await read("walk");
+    const { to, line, route } = stored?.journey_id === watch.journey_id && !isOutdated(stored, watch) ? stored : await walkOf(watch);
+    if (watch === tracking.watch) {
+      await changeWalk({ to, line, route });
+    }
+  }
+}
+
+/** Start or stop sending positions if she has continued the walk on this device or on another. @param {any} watch */
+async function followDeviceChange(watch) {
+  const isElsewhere = watch.device_id !== (await read("device"));
+  const { walk } = tracking;
+  if (walk && watch.device_id && watch === tracking.watch && isElsewhere !== Boolean(walk.isElsewhere)) {
+    // The copy of the line makes the page rebuild its directions.
+    follow({ ...walk, line: [...walk.line], isElsewhere, wasHere: isElsewhere }, watch);
+    await (isElsewhere ? remove("walk") : write("walk", tracking.walk));
+  }
+}
+
+export async function refreshWatch() {
+  const { walk } = tracking;
+  if (!walk) {
+    return;
+  }
+  const before = writes;
+  const queued = (await outbox.waiting()).filter(({ given }) => given.journey_id === walk.journey_id);
+  tracking.isUnconfirmed = queued.some(({ name }) => name === "watch_journey");
+  tracking.queuedDeadline = String(queued.findLast(({ name }) => name === "extend_watch")?.given.expected_at ?? "");
+  announce();
+  if (tracking.isUnconfirmed) {
+    return;
+  }
+  try {
+    const watch = await rpc("my_watch", { journey_id: walk.journey_id });
+    if (walk.watchBy === "tracker") {
+      const unused = ["no_walk", "before_walk", "alert", "elsewhere"];
+      const sending = (await rpc("my_trackers")).filter(({ last_result }) => !unused.includes(last_result));
+      tracking.trackedAt = Math.max(0, ...sending.map(({ last_position_at }) => Date.parse(last_position_at) || 0));
+    }
+    if (writes === before) {
+      await takeWatch(watch);
+      await followDeviceChange(watch);
+      await followRouteChange(watch);
+    }
+  } catch (error) {
+    if (walk.journey_id !== tracking.walk?.journey_id) {
+      return;
+    }
+    // A 404 from our API means that the walk was deleted on another device, or that the server has refused its watch (SR094).
+    if (error.status === 404 && error.code) {
+      await finish(false, now(), error.code !== "SR094");
+      return;
+    }
+    tracking.failure = error;
+    announce();
+  }
+}
+
+/** @param {Walk | null} walk @param {any} watch */
+function follow(walk, watch = null) {
+  Object.assign(tracking, { walk, watch, failure: null, isUnconfirmed: false, queuedDeadline: "", deliveredAt: 0, trackedAt: 0 });
+  lastSent = null;
+  if (ownWalk()) {
+    listenToSensor();
+  } else {
+    stopSensor();
+  }
+  holdScreen();
+  announce();
+}
+
+/** @param {boolean} hasArrived @param {number} at */
+async function finish(hasArrived, at, wasWatched = true) {
+  if (tracking.walk) {
+    const { journey_id, isElsewhere } = tracking.walk;
+    tracking.ended = { journey_id, isElsewhere, hasArrived, at, wasWatched, isUnwatched: tracking.watch?.reason === "alert_closed" };
+    endedIds.add(journey_id);
+    remember("deadline", null);
+    follow(null);
+    if (!isElsewhere) {
+      await remove("walk");
+    }
+  }
+}
+
+/** Make a walk the current one. @param {Walk} walk @param {any} [watch] Its watch, if the server has just returned it. */
+export async function takeUp(walk, watch) {
+  if (!walk.isElsewhere) {
+    await write("walk", walk);
+  }
+  tracking.ended = null;
+  follow(walk);
+  if (watch) {
+    await takeWatch(watch);
+  } else {
+    refreshWatch();
+  }
+}
+
+/** If this page shows no walk, show the newest one that the server is watching. */
+export async function findWalkElsewhere() {
+  const me = await person();
+  if (!me || tracking.walk) {
+    return;
+  }
+  const ending = (await outbox.waiting()).filter(({ name }) => name === "end_journey").map(({ given }) => given.journey_id);
+  const watches = await rpc("my_watches").catch(() => []);
+  const watch = watches.find(({ journey_id: id, state }) => state !== "planned" && !ending.includes(id) && !endedIds.has(id));
+  const walk = watch && (await walkOf(watch));
+  if (walk?.person === me && !tracking.walk) {
+    await takeUp({ ...walk, isElsewhere: true }, watch);
+  }
+}
+
+/** Take a walk over from another device, which stops sending positions at its next poll. */
+export async function continueHere() {
+  const device_id = (await read("device")) ?? crypto.randomUUID();
+  await write("device", device_id);
+  await changeWatch("continue_walk", { device_id }).finally(refreshWatch);
+}
+
+/**
+ * End a walk. When offline, the call stays in the outbox, and the server keeps watching the walk until the call arrives.
+ *
+ * A call with a code is queued only if it cannot be sent at once, so that the code is normally never stored. If the server refuses that
+ * first attempt, this function throws and the walk goes on.
+ * @param {boolean} arrived
+ * @param {string} [code]
+ * @param {Walk | null} walk
+ */
+export async function endWalk(arrived, code, walk = tracking.walk) {
+  const given = { journey_id: walk?.journey_id ?? "", ended_at: new Date(now()).toISOString(), arrived, code };
+  let isSent = false;
+  if (code) {
+    // Send the last positions first, because older ones may contradict the arrival.
+    await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, FLUSH_MS))]);
+    try {
+      await rpcWithCode("end_journey", given);
+      isSent = true;
+    } catch (error) {
+      if (!error.isPassing && error.status !== 401) {
+        throw error;
+      }
+    }
+  }
+  if (!isSent) {
+    await outbox.add("end_journey", given, { walk });
+  }
+  if (walk?.journey_id === tracking.walk?.journey_id) {
+    await finish(arrived, now());
+  }
+  outbox.flush().then(announce);
+}
+
+/** Take up a walk again whose end the server has refused. Resolves to false if another walk has begun meanwhile. @param {Walk} walk */
+export async function restoreWalk(walk) {
+  if (((await read("walk")) ?? walk).journey_id !== walk.journey_id) {
+    return false;
+  }
+  await takeUp(walk);
+  return true;
+}
+
+/** Load the current walk from the browser's storage, because another tab may have started or ended it, and refresh its watch. */
+async function resume() {
+  const [stored, me] = await Promise.all([read("walk"), person()]);
+  // Ignore a stored walk of another person. If nobody is signed in because the session has expired, keep showing the walk, with a request
+  // to sign in.
+  const walk = stored && (!me || (stored.person ?? me) === me) ? stored : null;
+  if (walk?.journey_id !== ownWalk()?.journey_id || (tracking.walk?.isElsewhere && tracking.walk.person !== me)) {
+    follow(walk);
+  } else if (walk) {
+    listenToSensor();
+    holdScreen();
+  }
+  const refreshing = tracking.walk ? refreshWatch() : findWalkElsewhere();
+  resuming = Promise.race([refreshing.catch(() => null), new Promise((resolve) => setTimeout(resolve, RESUME_MS))]);
+  await refreshing;
+}
+
+export function beginTracking() {
+  onPerson(resume);
+  document.addEventListener("visibilitychange", () => document.hidden || resume());
+  setInterval(() => document.hidden || tracking.walk || resume(), FIND_MS);
+  addEventListener("online", refreshWatch);
+  navigator.serviceWorker?.addEventListener("message", refreshWatch);
+  setInterval(async () => {
+    if (!isPolling) {
+      isPolling = true;
+      await refreshWatch().finally(() => {
+        isPolling = false;
+      });
+    }
+  }, POLL_MS);
+  setInterval(async () => {
+    const isQuiet = ownWalk() && !tracking.isLocationDenied && now() - (lastSent?.at ?? 0) > HEARTBEAT_MS;
+    const fix = isQuiet && (await whereAmI());
+    if (fix) {
+      await record(fix);
+    }
+  }, HEARTBEAT_MS / 2);
+}

@@ -1,0 +1,144 @@
+// @ts-check
+// The page /walk: a map with a bottom panel (#sheet) over it, which shows either the route planner or the walk under way.
+
+import { scene } from "../map/scene.js";
+import { drawCoverage, isUnmapped, showCity } from "../plan/coverage.js";
+import { beginPlan, chooseCity, chooseMode, pickOnMap, planTrip, resumePlan } from "../plan/plan.js";
+import { rpc } from "../shared/call.js";
+import { currentCity } from "../shared/city.js";
+import { showDialog } from "../shared/dialog.js";
+import { byId, say } from "../shared/dom.js";
+import { begin } from "../shared/frame.js";
+import { outbox } from "../shared/outbox.js";
+import { lastFix, whereAmI } from "../shared/position.js";
+import { read } from "../shared/store.js";
+import { clock, t } from "../shared/words.js";
+import { callForHelp } from "../sos/help.js";
+import { beginNavigation, followWalker, proposeDestination } from "./navigation.js";
+import { showHelpNearby } from "./nearby.js";
+import { onTracking, tracking } from "./tracking.js";
+
+const PAIR = "(-?\\d+(?:\\.\\d+)?),(-?\\d+(?:\\.\\d+)?)";
+/** The cities are offered after this long without a position, because the browser's question may stay unanswered. */
+const LOCATING_MS = 2000;
+
+let wasWalking = false;
+
+/**
+ * Act on the URL's fragment, which browsers never send to a server. `#lon,lat/lon,lat` plans a route between two points,
+ * `#to=lon,lat&name=...` proposes a destination, `#timer` opens the timer, and `#sos` offers to send an SOS.
+ */
+async function followLink() {
+  const fragment = location.hash.slice(1);
+  const fields = new URLSearchParams(fragment);
+  const trip = new RegExp(`^${PAIR}/${PAIR}$`).exec(fragment)?.slice(1).map(Number);
+  const end = new RegExp(`^${PAIR}$`).exec(fields.get("to") ?? "");
+  if (trip) {
+    planTrip({ lon: trip[0], lat: trip[1] }, { lon: trip[2], lat: trip[3] });
+  } else if (end) {
+    const place = { lon: Number(end[1]), lat: Number(end[2]), name: fields.get("name") ?? t("on_the_map") };
+    history.replaceState(null, "", "/walk");
+    if (tracking.walk || (await read("walk"))) {
+      proposeDestination(place);
+    } else {
+      planTrip(null, place);
+    }
+  } else if (fragment === "timer") {
+    history.replaceState(null, "", "/walk");
+    chooseMode("timer");
+  } else if (fragment === "sos") {
+    history.replaceState(null, "", "/walk");
+    // Ask the walker to confirm, because any website can link to #sos.
+    const buttons = [{ label: t("send_sos"), value: "send", isMain: true }, { label: t("not_now") }];
+    if (await showDialog("SOS", [], buttons)) {
+      await callForHelp();
+    }
+  }
+}
+
+/** Show how the last walk ended and what her contacts were told, or a notice if its end has not reached the server yet. */
+async function drawEnded() {
+  const isWaiting = (await outbox.waiting()).some(({ name }) => name === "end_journey");
+  const { ended } = tracking;
+  byId("offer-timer").hidden = !ended?.isUnwatched;
+  if (ended?.isUnwatched) {
+    say(byId("ended"), `${t("unwatched")} ${t("unwatched_why")}`);
+    byId("ended").className = "state";
+    return;
+  }
+  const outcome = ended ? t(ended.hasArrived ? "arrived_at" : "walk_ended", { time: clock(ended.at) }) : "";
+  const problem = isWaiting ? t("end_not_sent") : ended?.wasWatched === false ? t("never_watched") : "";
+  say(byId("ended"), problem || outcome);
+  byId("ended").className = problem ? "state" : "state fine";
+  if (isWaiting) {
+    setTimeout(drawEnded, 1000);
+  } else if (ended) {
+    const watch = await rpc("my_watch", { journey_id: ended.journey_id }).catch(() => null);
+    if (watch?.told && ended === tracking.ended) {
+      const end = watch.told === "ended_away" ? t("walk_ended", { time: clock(ended.at) }) : outcome;
+      byId("ended").textContent = `${end} ${t(`told_${watch.told}`)}`;
+    }
+  }
+}
+
+function drawSheet() {
+  const isWalking = tracking.walk !== null;
+  if (isWalking !== wasWalking) {
+    wasWalking = isWalking;
+    byId("plan").hidden = isWalking;
+    byId("under-way").hidden = !isWalking;
+    document.body.classList.toggle("walking", isWalking);
+    if (!isWalking) {
+      resumePlan();
+      byId("plan-title").focus();
+      drawEnded();
+    }
+  }
+}
+
+/** @param {boolean} moves Whether to move the map to the walker's position even if it already shows something else. */
+async function showWalker(moves) {
+  const slow = setTimeout(drawCoverage, LOCATING_MS, chooseCity);
+  const here = lastFix(10000) ?? (await whereAmI());
+  clearTimeout(slow);
+  scene.setHere(here);
+  if (here && moves) {
+    scene.fit([[here.lon, here.lat]]);
+  }
+  await drawCoverage(chooseCity);
+  const nearest = await currentCity();
+  if (!here || scene.hasView) {
+    return;
+  }
+  if (isUnmapped && nearest) {
+    showCity(nearest);
+  } else {
+    scene.fit([[here.lon, here.lat]]);
+  }
+}
+
+begin();
+onTracking(drawSheet);
+beginNavigation();
+beginPlan();
+followLink();
+drawEnded();
+showWalker(false);
+addEventListener("hashchange", followLink);
+byId("offer-timer").onclick = () => {
+  chooseMode("timer");
+  byId("mode-timer").focus();
+};
+byId("find-help").onclick = showHelpNearby;
+byId("centre").onclick = () => {
+  followWalker(true);
+  showWalker(true);
+};
+const city = await currentCity();
+await scene.open({
+  city: city?.name,
+  bounds: city?.bounds,
+  centre: city?.centre,
+  onclick: (at) => tracking.walk || pickOnMap(at),
+  ondrag: () => followWalker(false),
+});
