@@ -6,14 +6,13 @@ from typing import Any
 from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
-from common.redis.client import Redis
+from common.redis.every_node import ask_every_node
 from common.redis.failures import describe
 from common.settings import Settings
 from common.system.findings import Finding, Level, Measurement, Result
 
 PROBE = "Redis nodes"
 EVERY_S = 15
-_TIMEOUT_S = 4
 _START = "Run `saferoute stack up --no-restart`, or start that Redis where it runs."
 _RAISE = (
     "Nobody can sign in once it is full, so raise its limit "
@@ -23,7 +22,7 @@ _RAISE = (
 
 def read(values: Settings) -> list[Result]:
     """Name each node that does not answer, and measure the fullest of the others."""
-    replies = asyncio.run(_ask_all(values))
+    replies = asyncio.run(ask_every_node(values, _ask))
     infos = {name: reply for name, reply in replies.items() if isinstance(reply, dict)}
     is_whole = any(info["cluster_state"] == "ok" for info in infos.values())
     level: Level = "warning" if is_whole else "problem"
@@ -51,25 +50,12 @@ def _fullest(infos: dict[str, dict[str, Any]]) -> list[Result]:
     return [Measurement("Redis memory", name, text, _RAISE, used, limit)]
 
 
-async def _ask_all(values: Settings) -> dict[str, dict[str, Any] | str]:
-    client = Redis(values)
-    nodes = client.nodes_manager.startup_nodes
-    try:
-        return dict(zip(nodes, await asyncio.gather(*map(_ask, nodes.values())), strict=True))
-    finally:
-        await client.aclose()
-
-
 async def _ask(node: ClusterNode) -> dict[str, Any] | str:
     """Return a node's INFO with the state of its cluster, or the reason why it gave none."""
-    for name in ("socket_timeout", "socket_connect_timeout"):
-        node.connection_kwargs[name] = _TIMEOUT_S
     try:
         info = {"cluster_state": "ok", **await node.execute_command("INFO")}
         if info.get("cluster_enabled"):
             info |= await node.execute_command("CLUSTER INFO")
     except (OSError, RedisError) as error:
         return describe(error)
-    finally:
-        await node.disconnect()
     return info

@@ -3,13 +3,7 @@
 import shlex
 
 from common.settings import Settings
-from ops.deployment.checklist.context import (
-    FOR_GOING_LIVE,
-    OLD_SCHEMA,
-    Verdicts,
-    connect,
-    lacks_function,
-)
+from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect
 
 _CITIES = """
 select c.name, (d.until at time zone c.time_zone - interval '1 s')::date,
@@ -20,14 +14,11 @@ order by c.name
 
 
 def crime_data(_: Settings) -> Verdicts:
-    """Check that there is a real city, and that its crimes are recent."""
+    """Check that there is a real city. The verdict names those whose crimes are not recent."""
     # The importers load NumPy and osmium, which a run that skips these checks does not need.
     from ops.loading.demo import city as demo_city
 
     with connect() as connection:
-        if lacks_function(connection, "core.crime_data_age"):
-            yield "warning", OLD_SCHEMA
-            return
         cities = connection.execute(_CITIES).fetchall()
     if not cities:
         yield "problem", "there is no city, so there are no routes: run `saferoute import osm FILE`"
@@ -38,9 +29,6 @@ def crime_data(_: Settings) -> Verdicts:
                 f"{name} is the made-up demo city: run `saferoute cities remove {name}`",
                 FOR_GOING_LIVE,
             )
-        elif age == "abandoned":
-            text = f"{name} has crimes only until {until}: import newer ones"
-            yield "problem", text, FOR_GOING_LIVE
         elif age == "recent":
             yield "ok", f"{name} has crimes until {until}"
 

@@ -15,7 +15,6 @@ from ops.shared import upkeep
 
 Verdicts = Iterator[tuple[Level, str] | tuple[Level, str, bool]]
 """The fields of each `Finding` after its subject."""
-OLD_SCHEMA = "not checked, because the schema is old: run `saferoute migrate`"
 FOR_GOING_LIVE = True
 TIMEOUT_S = 5
 """The timeout of each network operation and SQL statement of a check."""
@@ -41,8 +40,3 @@ def key_ids(values: Settings) -> set[str]:
         return {key.kid for key in signing_keys.read(values.signing_keys_directory)}
     except (OSError, ValueError):
         return set()
-
-
-def lacks_function(connection: psycopg.Connection, name: str) -> bool:
-    """Return whether the database has no such function, as before its migration."""
-    return connection.execute("select to_regproc(%s)", [name]).fetchone() == (None,)

@@ -21,10 +21,6 @@ _REMEDIES = {
 def counters(_: Settings) -> Iterator[Finding]:
     """Report each counter that `ops.counters` does not find healthy."""
     with connect() as connection:
-        if connection.execute("select to_regclass('ops.counters')").fetchone() == (None,):
-            text = "not checked, because the schema is old: run `saferoute migrate`"
-            yield from (Finding(kind, "warning", text) for kind in _REMEDIES)
-            return
         rows = connection.execute(_COUNTERS).fetchall()
     for kind, name, state, percent, days in rows:
         if state == "unknown":

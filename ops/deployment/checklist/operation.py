@@ -7,14 +7,7 @@ from common.settings import Settings
 from ops.database.backups import unrepaired
 from ops.database.schema import drift, installed, sources
 from ops.deployment import cluster_state
-from ops.deployment.checklist.context import (
-    FOR_GOING_LIVE,
-    OLD_SCHEMA,
-    Verdicts,
-    connect,
-    lacks_function,
-    own_profile,
-)
+from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, own_profile
 from ops.deployment.ha import replicas as members
 from ops.deployment.local import redis_nodes, service
 from ops.servers.processes import answers
@@ -60,9 +53,6 @@ def schema(_: Settings) -> Verdicts:
 def own_changes(_: Settings) -> Verdicts:
     """Name a DBA's own objects, rights and settings that are unsafe or cannot be honoured."""
     with connect() as connection:
-        if lacks_function(connection, "ops.own_changes"):
-            yield "warning", OLD_SCHEMA
-            return
         found = connection.execute("select level, says from ops.own_changes()").fetchall()
         spaces = connection.execute(_TABLESPACES).fetchall() if own_profile() else []
         alarms = unrepaired.alarms(connection)
@@ -86,8 +76,6 @@ def sender_limits(values: Settings) -> Verdicts:
     """Ask for the rate of each sender of SMS and calls, and name limits that apply to no sender."""
     known = {(each.channel, each.provider) for each in senders(values)}
     with connect() as connection:
-        if connection.execute("select to_regclass('core.senders')").fetchone() == (None,):
-            return  # The check of the schema asks for the migration.
         query = "select channel, provider, per_second from core.senders where is_limited"
         rates = {(channel, provider): rate for channel, provider, rate in connection.execute(query)}
     manual = "docs/how-to/message-providers.md#state-the-limits-of-your-senders"

@@ -27,7 +27,7 @@ from ops.deployment.checklist import (
     site,
     verdict,
 )
-from ops.deployment.checklist.context import OLD_SCHEMA, Verdicts
+from ops.deployment.checklist.context import Verdicts
 from ops.deployment.install import checks
 from ops.shared.trial import is_trial
 
@@ -48,6 +48,8 @@ because a roll would leave them red. The database knows the programs by their he
 """
 _AGAIN_S = 20
 _FAILED = "cannot be checked"
+_OLD_SCHEMA = "not checked, because the schema is old: run `saferoute migrate`"
+_NOT_MIGRATED = (psycopg.errors.UndefinedFunction, psycopg.errors.UndefinedTable)
 
 
 def findings(skipped: Collection[str] = ()) -> list[Finding]:
@@ -96,8 +98,8 @@ def take_readings() -> None:
 
 def verdict_failure(error: psycopg.Error) -> str:
     """Say why the database gives no verdict."""
-    if isinstance(error, psycopg.errors.UndefinedFunction):
-        return OLD_SCHEMA
+    if isinstance(error, _NOT_MIGRATED):
+        return _OLD_SCHEMA
     return f"{_FAILED}: {_reason(error)}"
 
 
@@ -166,6 +168,8 @@ def run(
     def attempt(name: str) -> None:
         try:
             found[name] = list(every[name](values))
+        except _NOT_MIGRATED:
+            found[name] = [Finding(name, "warning", _OLD_SCHEMA)]
         except Exception as error:  # One broken check must not hide what the others find.
             found[name] = [Finding(name, "problem", f"{_FAILED}: {_reason(error)}")]
 

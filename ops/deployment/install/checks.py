@@ -15,7 +15,8 @@ from redis.asyncio.cluster import ClusterNode
 
 from common.graphs import processor
 from common.redis import refusals
-from common.redis.client import BUDGET_S, Redis
+from common.redis.client import BUDGET_S
+from common.redis.every_node import ask_every_node
 from common.redis.failures import describe
 from common.redis.keys import last_key, sessions_key
 from common.security.tls import TlsError
@@ -27,7 +28,6 @@ from ops.shared.errors import OperatorError
 
 _REDIS_MAJOR = 7
 """The oldest supported Redis version. We need sharded pub/sub, which came with Redis 7."""
-_TIMEOUT_S = 5
 _PINGS = 5
 _REDIS_FAILURES = (OSError, RuntimeError, exceptions.RedisError)
 
@@ -130,29 +130,17 @@ def log_findings(unset: dict[str, str]) -> list[Finding]:
 
 
 async def _redis(settings: Settings) -> list[Finding]:
-    client = Redis(settings)
-    nodes = list(client.nodes_manager.startup_nodes.values())
-    failures = []
+    is_alone, failures = len(set(settings.redis_nodes)) == 1, []
 
     async def examine(node: ClusterNode) -> list[Finding]:
-        # Use a longer timeout than ordinary requests, so that a slow Redis is reported as slow
-        # rather than as unreachable.
-        for name in ("socket_timeout", "socket_connect_timeout"):
-            node.connection_kwargs[name] = _TIMEOUT_S
         try:
-            return await _examine(node, is_alone=len(nodes) == 1)
+            return await _examine(node, is_alone=is_alone)
         except _REDIS_FAILURES as error:
             failures.append(f"{node.name}: {_redis_failure(error, settings)}")
             return []
-        finally:
-            await node.disconnect()
 
-    try:
-        # Ask all nodes at once, because their timeouts would add up to the checklist's deadline.
-        found = filter(None, await asyncio.gather(*map(examine, nodes)))
-        return next(found, None) or [Finding("Redis", "problem", min(failures))]
-    finally:
-        await client.aclose()
+    found = filter(None, (await ask_every_node(settings, examine)).values())
+    return next(found, None) or [Finding("Redis", "problem", min(failures))]
 
 
 def _redis_failure(error: BaseException, settings: Settings) -> str:
