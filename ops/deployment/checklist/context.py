@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager, suppress
 
 import psycopg
 
@@ -18,15 +18,36 @@ Verdicts = Iterator[tuple[Level, str] | tuple[Level, str, bool]]
 FOR_GOING_LIVE = True
 TIMEOUT_S = 5
 """The timeout of each network operation and SQL statement of a check."""
-_SESSION = threading.Lock()
+_TURN = threading.Lock()
+_shares_session = threading.Event()
+_idle: list[psycopg.Connection] = []
 
 
 @contextmanager
 def connect() -> Iterator[psycopg.Connection]:
     """Connect as the owner. The checks take turns, because a small server has few connections."""
-    with _SESSION, upkeep.connect() as connection:
+    with _TURN, ExitStack() as stack:
+        connection = stack.enter_context(closing(_idle.pop() if _idle else upkeep.connect()))
         connection.execute("select set_config('statement_timeout', %s, false)", [f"{TIMEOUT_S}s"])
         yield connection
+        if _shares_session.is_set():
+            stack.pop_all()
+            _idle.append(connection)
+
+
+@contextmanager
+def one_session() -> Iterator[None]:
+    """Let the checks pass their session on, since a new one costs more than most of their queries.
+
+    A check that fails closes it, so the next one connects anew.
+    """
+    _shares_session.set()
+    try:
+        yield
+    finally:
+        _shares_session.clear()
+        with suppress(IndexError):
+            _idle.pop().close()
 
 
 def own_profile() -> Profile | None:

@@ -27,7 +27,7 @@ from ops.deployment.checklist import (
     site,
     verdict,
 )
-from ops.deployment.checklist.context import Verdicts
+from ops.deployment.checklist.context import Verdicts, one_session
 from ops.deployment.install import checks
 from ops.shared.trial import is_trial
 
@@ -52,6 +52,7 @@ _OLD_SCHEMA = "not checked, because the schema is old: run `saferoute migrate`"
 _NOT_MIGRATED = (psycopg.errors.UndefinedFunction, psycopg.errors.UndefinedTable)
 
 
+@one_session()
 def findings(skipped: Collection[str] = ()) -> list[Finding]:
     """Run the probes, report their readings, and return the verdict with the worst last."""
     results = run(_probes_but(skipped), settings())
@@ -81,16 +82,17 @@ def findings(skipped: Collection[str] = ()) -> list[Finding]:
 
 def take_readings() -> None:
     """Run the probes that are due, and report their readings. Raises psycopg.Error."""
-    due = _probes_but(verdict.fresh_probes() | _MOMENTARY | {redis_readings.PROBE})
-    results = run(due, settings())
-    # One lost packet or a restart must not wake the operator, so a failure has to repeat.
-    again = {
-        name: due[name]
-        for name, found in results.items()
-        if name not in _SLOW
-        and any(isinstance(f, Finding) and f.level != "ok" and not _is_advice(f) for f in found)
-    }
-    verdict.report(_readings({name: results[name] for name in results.keys() - again.keys()}))
+    with one_session():
+        due = _probes_but(verdict.fresh_probes() | _MOMENTARY | {redis_readings.PROBE})
+        results = run(due, settings())
+        # One lost packet or a restart must not wake the operator, so a failure has to repeat.
+        again = {
+            name: due[name]
+            for name, found in results.items()
+            if name not in _SLOW
+            and any(isinstance(f, Finding) and f.level != "ok" and not _is_advice(f) for f in found)
+        }
+        verdict.report(_readings({name: results[name] for name in results.keys() - again.keys()}))
     if again:
         time.sleep(_AGAIN_S)
         verdict.report(_readings(run(again, settings())))
