@@ -1,8 +1,11 @@
 """nginx spreads requests over the API processes, and retries safe ones if a process dies."""
 
 import contextlib
+import re
+import signal
 import socketserver
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from uuid import uuid4
 
@@ -10,6 +13,7 @@ import httpx
 import psycopg
 import pytest
 
+from common.system.paths import FILES
 from tests.contract.gateway.conftest import ME, Apis, wait_for_more
 from tests.support.nginx import Front, running_gateway
 from tests.support.ports import free_port
@@ -56,6 +60,40 @@ def test_only_a_repeatable_call_is_retried_after_a_process_hangs_up(
 
     with httpx.Client(base_url=half_broken.url) as client:
         assert {status(client) for _ in range(6)} == statuses
+
+
+def test_the_operators_page_does_not_wait_for_a_frozen_process(front: Front, apis: Apis) -> None:
+    scripts = "".join(each.read_text() for each in (FILES / "web/console/operate").glob("*.js"))
+    calls = {f"/rpc/{name}" for name in re.findall(r'asOperator\("(\w+)"', scripts)}
+    files = re.findall(r'(?:src|href)="(/web/[^"]+)"', httpx.get(f"{front.url}/operate").text)
+    assert "/rpc/operator_concerns" in calls
+    paths = ["/operate", "/operate/redis", files[0], files[-1], *calls]
+
+    def status(path: str) -> int:
+        method = "POST" if path in calls else "GET"
+        return httpx.request(method, front.url + path, timeout=10).status_code
+
+    usual = [status(path) for path in paths]
+    for frozen in apis.running.values():
+        frozen.process.send_signal(signal.SIGSTOP)
+        try:
+            with ThreadPoolExecutor(4 * len(paths)) as pool:
+                assert list(pool.map(status, 4 * paths)) == 4 * usual
+        finally:
+            frozen.process.send_signal(signal.SIGCONT)
+
+
+def test_the_operators_page_waits_if_every_process_is_slow(front: Front, apis: Apis) -> None:
+    def send(number: int) -> None:
+        for api in apis.running.values():
+            api.process.send_signal(number)
+
+    send(signal.SIGSTOP)
+    thaw = threading.Timer(5, send, [signal.SIGCONT])
+    thaw.start()
+    answer = httpx.post(f"{front.url}/rpc/cities", json={}, timeout=30)
+    thaw.join()
+    assert (answer.status_code, answer.json()) == (200, [])
 
 
 @pytest.mark.servers
