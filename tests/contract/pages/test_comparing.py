@@ -6,11 +6,17 @@ from typing import Any
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import SOS, START, change_routes, settle_in
+from api.endpoints.pages.console import texts
+from tests.contract.pages.steps import START, change_routes, settle_in
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
 
 LESS_CRIME = {"exposure": 100, "advantages": ["less_crime", "less_isolation"]}
+PHONES = ((390, 844), (390, 750), (375, 667), (320, 640))
+ALL_FIT = "all => all.every(one => one.scrollWidth <= one.clientWidth)"
+MOST_LINES = """all => Math.max(...all.map(one => Math.round(
+  one.offsetHeight / parseFloat(getComputedStyle(one).lineHeight)
+)))"""
 
 
 async def compare(town: Town, phone: Phone, *detours: dict[str, Any], link: str = "") -> None:
@@ -58,26 +64,35 @@ async def test_a_card_shows_its_cost_and_only_a_real_gain(
     )
 
 
-@pytest.mark.parametrize("link", ["", "-77.034,38.9/-77.027,38.907"], ids=["home", "two ends"])
-@pytest.mark.parametrize(("width", "height"), [(390, 780), (375, 667)])
+@pytest.mark.parametrize("language", sorted(texts("walk")))
 async def test_the_map_has_half_of_a_phone_while_routes_are_compared(
-    town: Town, phone: Phone, width: int, height: int, link: str
+    town: Town, phone: Phone, language: str
 ) -> None:
-    page = phone.page
-    await page.set_viewport_size({"width": width, "height": height})
+    page, words = phone.page, texts("walk")[language]
+    await page.add_init_script(
+        f"Object.defineProperty(navigator, 'languages', {{value: ['{language}']}})"
+    )
     safest = LESS_CRIME | {"exposure": 50, "advantages_over_previous": ["less_crime"]}
-    await compare(town, phone, LESS_CRIME, safest, link=link)
-    await expect(page.locator("#plan-told")).to_contain_text("we alert Mum")
-    for card in await page.get_by_role("radio").all():
-        await card.check()
-        whole, sheet = [await page.locator(name).bounding_box() for name in ("#map", "#sheet")]
-        assert sheet["y"] - whole["y"] >= height / 2
-    for control in (phone.button(SOS), phone.button("Start"), page.locator("#facts .bad")):
-        assert await is_in_reach(control)
-    await phone.check(f"comparing-{height}")
-    await phone.tap("More")
-    await page.get_by_label("Tell my contacts when I arrive").check()
-    await phone.tap("Ride")
+    await compare(town, phone, LESS_CRIME, safest, link="-77.034,38.9/-77.027,38.907")
+    await expect(page.locator("#plan-told")).to_contain_text("Mum")
+    await expect(page.locator("#facts .bad")).to_have_count(2)
+    too_small = {}
+    for width, height in PHONES:
+        await page.set_viewport_size({"width": width, "height": height})
+        for card in await page.get_by_role("radio").all():
+            await card.press("Space")
+            whole, sheet = [await page.locator(name).bounding_box() for name in ("#map", "#sheet")]
+            if sheet["y"] - whole["y"] < height / 2:
+                too_small[width, height] = sheet["y"] - whole["y"]
+        for name in ("#sos", "#start", "#when-button", "#facts .bad >> nth=-1"):
+            assert await is_in_reach(page.locator(name)), name
+        assert await page.locator("#cards, .card, .actions").evaluate_all(ALL_FIT)
+        assert await page.locator(".gain:visible").evaluate_all(MOST_LINES) == 1
+        await phone.check(f"comparing-{language}-{width}-{height}")
+    assert too_small == {}
+    await phone.tap(words["more"])
+    await page.get_by_label(words["tell_arrival"]).check()
+    await phone.tap(words["mode_ride"])
 
 
 @pytest.mark.parametrize("browser", ["chromium"], indirect=True)

@@ -124,9 +124,9 @@ async def test_the_map_zooms_to_the_route_after_the_options_are_closed(
     await page.emulate_media(reduced_motion="reduce")
     await page.goto(f"{town.api.url}/walk#-77.034,38.9/-77.034,38.903")
     await expect(page.locator(".mark-to")).to_be_visible()
-    await page.get_by_role("button", name="More").click()
     await plan(page, "8th Street")
     await page.get_by_role("button", name="More").click()
+    await page.get_by_role("button", name="More").press("Enter")
     await page.wait_for_function(
         """() => {
           const top = (mark) => document.querySelector(mark).getBoundingClientRect().top;
@@ -144,9 +144,10 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     await page.get_by_role("radio").first.press("Space")
     await expect(page.locator("#facts")).to_contain_text("High crime along")
     await expect(page.get_by_text("Police data up to")).to_be_visible()
-    await page.get_by_role("button", name="More").press("Enter")
+    await page.get_by_role("button", name="Directions").press("Enter")
     await expect(page.locator("#steps")).to_contain_text("last year of the data: violence")
-    await page.get_by_role("slider", name="When").press("PageUp")
+    await page.get_by_role("button", name="When").press("Enter")
+    await page.get_by_label("Day", exact=True).press("ArrowDown")
     await expect(page.get_by_role("button", name="Back to now")).to_be_visible()
     # The town has no steps, which must not make the search fail.
     await page.get_by_role("button", name="Options").press("Enter")
@@ -190,24 +191,23 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
     facts = page.locator("#facts li")
     good = "75% less reported crime than the shortest."
-    bad = "Isolated for 200 m. No crime data for 100 m. Police data up to Dec 2017."
-    await expect(facts).to_have_text([bad])
+    bad = ["Isolated for 200 m.", "No crime data for 100 m.", "Police data up to Dec 2017."]
+    await expect(facts).to_have_text(bad)
     details = page.locator("#details li")
     await expect(details).to_have_text([good, "Avoids 300 m of isolated ways."])
     await expect(details.first).to_be_hidden()
     covered = 0
     await page.reload()
-    unknown = "Isolated for 200 m. No crime data here, so the risk is unknown."
-    unknown += " Begins 60 m from your start. Ends 200 m from your destination."
-    unknown += " The entrance may be closed when you arrive."
-    await expect(facts).to_have_text([unknown])
-    await expect(page.locator(".gain").last).to_have_text("fewer isolated ways")
+    unknown = ["Isolated for 200 m.", "No crime data here, so the risk is unknown."]
+    unknown += ["Begins 60 m from your start.", "Ends 200 m from your destination."]
+    await expect(facts).to_have_text([*unknown, "The entrance may be closed when you arrive."])
+    await expect(page.locator(".card .gain").last).to_have_text("fewer isolated ways")
     covered = 1
     await page.reload()
-    more = "More reported crime than the shortest. Police data up to Dec 2017."
+    more = ["More reported crime than the shortest.", "Police data up to Dec 2017."]
     gains = "Avoids 300 m of isolated ways. Less exposed to traffic."
     gains += " Compared with “Balanced”: fewer isolated ways and less traffic."
-    await expect(facts).to_have_text([gains, more])
+    await expect(facts).to_have_text([gains, *more])
 
 
 @pytest.mark.webgl
@@ -232,7 +232,7 @@ async def test_a_small_german_phone_shows_the_route_and_whole_labels(
     await page.add_init_script("Object.defineProperty(navigator, 'languages', {value: ['de']})")
     await page.route("**/safe_routes", offer_three_walks)
     await page.goto(f"{town.api.url}/walk#-77.034,38.9/-77.034,38.903")
-    await expect(page.get_by_text("Ausgewogen")).to_be_visible()
+    await expect(page.locator("#cards").get_by_text("Ausgewogen")).to_be_visible()
     assert await page.locator("#cards, .card, .card strong").evaluate_all(
         "all => all.every((one) => one.scrollWidth <= one.clientWidth)"
     )
@@ -256,10 +256,7 @@ async def test_the_planner_retries_while_the_server_is_unavailable(town: Town, p
 
     await page.add_init_script(WITHOUT_WEBGL)
     await page.route("**/safe_routes", refuse)
-    await page.goto(f"{town.api.url}/walk")
-    # Learning the city's time zone starts a new search, which must not pass for a retry.
-    await expect(page.locator("#hour")).to_have_attribute("aria-valuetext", re.compile("day"))
-    await page.evaluate("location.hash = '-77.034,38.903/-77.027,38.903'")
+    await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
     trouble = page.locator("#plan-trouble")
     await expect(trouble).to_have_text("No database server answers")
     is_available = True
@@ -272,8 +269,8 @@ async def test_a_wrong_phone_clock_is_ignored(town: Town, page: Page) -> None:
     await page.clock.install(time=datetime.now(UTC) + timedelta(days=2, hours=5))
     await page.goto(f"{town.api.url}/walk")
     there = datetime.now(UTC) + timedelta(hours=9)
-    shown = f"{there:%A}(,| at)? {there:%H}:00"
-    await expect(page.locator("#hour")).to_have_attribute("aria-valuetext", re.compile(shown))
+    await expect(page.locator("#when-day")).to_have_value(f"{there:%F}")
+    await expect(page.locator("#when-time")).to_have_value(re.compile(f"^{there:%H}:"))
 
 
 @pytest.mark.webgl

@@ -83,6 +83,8 @@ async def test_planning_and_walking(town: Town, phone: Phone, hand: ShakyHand) -
     await phone.move(*START)
     await phone.sign_in()
     await hand.tap("Ride", TIMER, *STEPPERS, "Walk", "Options", "Done", "Home", until="#found")
+    await hand.tap("When: Now", until="#when")
+    await hand.tap("Directions", until="#steps")
     await hand.tap("More", "Change", "Not now", "Use my location", until="#start:enabled")
     await hand.tap("Clear the destination", "Home", "Start", "Don’t start", "Start", until=DIALOG)
     await hand.tap("Start", "+10 min", "Change", "Done", "Share", until="#link")

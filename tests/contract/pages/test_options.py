@@ -106,6 +106,7 @@ async def test_options_that_leave_no_route_are_named_and_can_be_changed(phone: P
 async def test_a_place_that_was_typed_but_not_chosen_is_not_dropped_silently(phone: Phone) -> None:
     page = phone.page
     await page.goto(phone.url + TRIP)
+    await phone.tap("More")
     await phone.tap("Options")
     field = page.get_by_role("combobox", name="Keep away from")
     warning = page.get_by_text("has not been added yet")
@@ -132,6 +133,7 @@ async def test_a_street_keeps_a_warning_that_only_one_spot_is_avoided(
     page = phone.page
     street = town.one("select max(name) from core.road_edges")
     await page.goto(phone.url + TRIP)
+    await phone.tap("More")
     await phone.tap("Options")
     await page.get_by_role("combobox", name="Keep away from").fill(number + street)
     await page.locator("#keep-away-list").get_by_role("option").first.click()
@@ -192,6 +194,7 @@ async def test_the_page_can_be_hidden_while_it_lists_the_places(phone: Phone) ->
     await store_places(phone, [(-77.0305, 38.89 + 0.003 * n) for n in range(10)], 200)
     await page.goto(phone.url + TRIP)
     await page.locator("#leave").evaluate("link => link.href = 'about:blank'")
+    await phone.tap("More")
     await phone.tap("Options 1")
     await tap_dimmed(page, "#leave")
     await page.wait_for_url("about:blank")

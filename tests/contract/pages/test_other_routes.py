@@ -12,6 +12,7 @@ from tests.support.served_town import Town
 WEST, EAST = (-77.033, 38.903), (-77.028, 38.9034)
 SEARCH = "**/safe_routes"
 BRIEF = "only brief directions"
+MIRRORED = "matrix(-1, 0, 0, 1, 24, 0)"  # A left turn's arrow.
 
 
 @pytest.fixture(autouse=True)
@@ -60,7 +61,7 @@ async def test_without_a_network_she_has_brief_directions_until_it_returns(phone
     await expect(page.locator("#way-notices")).to_contain_text(BRIEF)
     await page.reload()
     await expect(page.locator("#turn-text")).to_contain_text("Turn left onto")
-    await expect(page.locator("#turn-arrow")).to_have_css("rotate", "-90deg")
+    await expect(page.locator("#turn-arrow path")).to_have_css("transform", MIRRORED)
     await phone.check("other-route-brief")
 
     await page.context.set_offline(True)

@@ -42,9 +42,7 @@ byId("place-here").onclick = () =>
 
 onSubmit("add-place", async () => {
   const name = inputById("place-name").value.trim();
-  // Require a name and a place chosen from the suggestions. If the field's text was edited after choosing, it no longer describes that
-  // place.
-  if (!name || !field.place || field.place.name !== inputById("place").value) {
+  if (!name || !field.place) {
     throw new SafeRouteError(422, "place");
   }
   // If a saved place already has this name, reuse its id, so that it is moved instead of duplicated.

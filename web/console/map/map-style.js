@@ -85,6 +85,9 @@ const SIDEWALKS_FROM = 17;
 /** A street below this risk keeps its plain colour. The directions call it "low risk". */
 const LOW_RISK = 0.2;
 
+/** The layers that mark streets without crime data. In a city that has none at all, they would turn the whole map grey. */
+export const UNKNOWN_LAYERS = ["unknown-paths", "unknown-precincts", "unknown", "unknown-streets"];
+
 export const paint = (isNight) => (isNight ? NIGHT : DAY);
 
 const byZoom = (...stops) => ["interpolate", ["exponential", 1.6], ["zoom"], ...stops];

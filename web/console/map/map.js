@@ -1,7 +1,7 @@
 // The map: streets in the colour of their risk, walks, people. Whoever has no WebGL has the list.
 
 import { localLayers } from "./local-map.js";
-import { paint, styleOf } from "./map-style.js";
+import { paint, styleOf, UNKNOWN_LAYERS } from "./map-style.js";
 
 const NEW_DATA_MS = 60000;
 const STREETS_FROM = 13;
@@ -53,9 +53,9 @@ async function typingPauses() {
   }
 }
 
-// Resolves to null if this browser cannot draw one.
-/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, hasRisks?: boolean, onclick?: Function, ondrag?: Function}} options */
-export async function openMap(container, { label, city, bounds, centre, hour = null, hasRisks = true, onclick, ondrag }) {
+// Resolves to null if this browser cannot draw one. `isPlain` says for the map's centre whether to leave streets without crime data unmarked.
+/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, hasRisks?: boolean, onclick?: Function, ondrag?: Function, isPlain?: Function}} options */
+export async function openMap(container, { label, city, bounds, centre, hour = null, hasRisks = true, onclick, ondrag, isPlain }) {
   await typingPauses();
   if (!document.createElement("canvas").getContext("webgl2")) {
     return null;
@@ -71,7 +71,7 @@ export async function openMap(container, { label, city, bounds, centre, hour = n
     loadStyles(),
   ]);
   await typingPauses();
-  return new WalkMap(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, sources });
+  return new WalkMap(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, isPlain, sources });
 }
 
 class WalkMap {
@@ -84,8 +84,9 @@ class WalkMap {
   #ownStyle;
   #data = { walks: EMPTY, way: EMPTY };
   #markers = new Map();
+  #labels = [];
 
-  constructor(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, sources }) {
+  constructor(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, isPlain, sources }) {
     const [streets, risk, incidents, base, local, own] = sources;
     this.#gl = gl;
     this.#city = city;
@@ -115,6 +116,11 @@ class WalkMap {
     // What came while the style was still being read.
     this.#map.on("style.load", () => Object.keys(this.#data).forEach((name) => this.#map.getSource(name).setData(this.#data[name])));
     this.#map.on("style.load", () => this.#showClosures());
+    if (isPlain) {
+      for (const event of ["style.load", "moveend"]) {
+        this.#map.on(event, () => this.#showUnknown(!isPlain({ lon: this.#map.getCenter().lng, lat: this.#map.getCenter().lat })));
+      }
+    }
     if (onclick) {
       this.#map.on("click", (event) => onclick({ lon: event.lngLat.lng, lat: event.lngLat.lat }));
     }
@@ -148,6 +154,12 @@ class WalkMap {
     }
   }
 
+  #showUnknown(isShown) {
+    for (const id of UNKNOWN_LAYERS.filter((id) => this.#map.getLayer(id))) {
+      this.#map.setLayoutProperty(id, "visibility", isShown ? "visible" : "none");
+    }
+  }
+
   async #renew() {
     this.#showClosures();
     for (const layer of Object.keys(this.#sources).filter((name) => this.#sources[name] !== undefined)) {
@@ -161,6 +173,9 @@ class WalkMap {
 
   // Streets in the colours of this hour of the week.
   async setHour(hour) {
+    if (hour === this.#hour) {
+      return;
+    }
     this.#hour = hour;
     const risk = await tilesOf("risk", hour, this.#city).catch(() => null);
     // Many hours have the same tiles.
@@ -178,6 +193,20 @@ class WalkMap {
   // Features with `part`: other, chosen, risky, isolated.
   setWalks(features) {
     this.#set("walks", features);
+  }
+
+  // Replace the routes' labels. Each has an `element`, which stands above the point `at`.
+  setLabels(labels) {
+    for (const label of this.#labels) {
+      label.remove();
+    }
+    this.#labels = labels.map(({ at, element }) =>
+      new this.#gl.Marker({ element, anchor: "bottom", offset: [0, -8] }).setLngLat([at.lon, at.lat]).addTo(this.#map),
+    );
+  }
+
+  get metresPerPixel() {
+    return this.#map.unproject([0, 0]).distanceTo(this.#map.unproject([1, 0]));
   }
 
   // Where somebody has walked: [lon, lat] each.

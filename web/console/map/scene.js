@@ -2,19 +2,22 @@
 // The contents of the map on /walk. They are stored here and not in the map itself, because the page must also work before the map has
 // loaded, or if it cannot load.
 
+import { lacksCrimeData } from "../shared/city.js";
 import { byId, say } from "../shared/dom.js";
 import { t } from "../shared/words.js";
 import { openMap } from "./map.js";
+import { routeLabels, tappedRoute } from "./route-labels.js";
 
 /** @typedef {import("../shared/geometry.js").Point | null} Mark */
+/** @typedef {import("./route-labels.js").Choice} Choice */
 
 /** At this zoom the map shows every street and the next few corners. */
 const ZOOM = 16;
 
 /** @type {any} */
 let map = null;
-/** @type {{lines: object[], from: Mark, to: Mark, here: Mark, hour: number | null, departure: string | null, view: number[][] | null, zoom: number}} */
-const state = { lines: [], from: null, to: null, here: null, hour: null, departure: null, view: null, zoom: ZOOM };
+/** @type {{lines: object[], choices: Choice[], from: Mark, to: Mark, here: Mark, hour: number | null, departure: string | null, view: number[][] | null, zoom: number}} */
+const state = { lines: [], choices: [], from: null, to: null, here: null, hour: null, departure: null, view: null, zoom: ZOOM };
 
 /** Return the map's padding, which keeps routes clear of the bottom panel (#sheet), its buttons and the panel with the next turn. */
 function padding() {
@@ -33,10 +36,11 @@ export const scene = {
     return state.view !== null;
   },
 
-  /** @param {object[]} lines @param {Mark} from @param {Mark} to */
-  draw(lines, from, to) {
-    Object.assign(state, { lines, from, to });
+  /** @param {object[]} lines @param {Mark} from @param {Mark} to @param {Choice[]} choices The routes between which a tap chooses. */
+  draw(lines, from, to, choices = []) {
+    Object.assign(state, { lines, from, to, choices });
     map?.setWalks(lines);
+    map?.setLabels(routeLabels(choices));
     map?.mark("from", from);
     map?.mark("to", to);
   },
@@ -71,10 +75,17 @@ export const scene = {
   async open(options) {
     // Pass the height of the turn panel to CSS, which keeps the map's attribution visible below it.
     new ResizeObserver(() => byId("map").style.setProperty("--turn-height", `${byId("turn").offsetHeight}px`)).observe(byId("turn"));
-    map = await openMap(byId("map"), { label: t("map_label"), hour: state.hour, ...options }).catch(() => null);
+    /** @param {import("../shared/geometry.js").Point} at */
+    const onclick = (at) => {
+      const route = tappedRoute(state.choices, at, map.metresPerPixel);
+      return route ? route.choose() : options.onclick(at);
+    };
+    /** Plain streets would look safe, so the map's key says that data are missing. @param {import("../shared/geometry.js").Point} centre */
+    const isPlain = (centre) => document.body.classList.toggle("no-crime-data", lacksCrimeData(centre));
+    map = await openMap(byId("map"), { label: t("map_label"), hour: state.hour, ...options, onclick, isPlain }).catch(() => null);
     document.body.classList.toggle("no-map", !map);
     say(byId("no-map"), map ? "" : t("no_map"));
-    scene.draw(state.lines, state.from, state.to);
+    scene.draw(state.lines, state.from, state.to, state.choices);
     scene.setHere(state.here);
     if (state.hour !== null) {
       scene.setHour(state.hour, state.departure);

@@ -3,7 +3,7 @@
 
 import { rpc } from "../shared/call.js";
 import { byId, inputById, make } from "../shared/dom.js";
-import { distance, language, reason, t } from "../shared/words.js";
+import { distance, has, language, reason, t } from "../shared/words.js";
 
 export { whereAmI } from "../shared/position.js";
 
@@ -11,14 +11,35 @@ export { whereAmI } from "../shared/position.js";
 
 const PAUSE_MS = 150;
 
+/** Translate the name of a result that has none on the map, and so is called by its kind in English. @param {any} place */
+function translated(place) {
+  const isNameless = place.name.toLowerCase() === place.kind.replaceAll("_", " ");
+  return isNameless && has(`nearby_${place.kind}`) ? { ...place, name: t(`nearby_${place.kind}`) } : place;
+}
+
+/**
+ * Keep a text field in the panel focused until a click there has happened. On a phone, losing the focus shrinks the bottom panel, which would
+ * move the button away from under the finger.
+ * @param {HTMLElement} panel
+ */
+export function keepFocusUntilClick(panel) {
+  panel.onmousedown = (event) => {
+    const field = document.activeElement;
+    if (field instanceof HTMLInputElement && event.target instanceof Element && event.target.closest("button, .card")) {
+      event.preventDefault();
+      addEventListener("click", () => field.blur(), { once: true });
+    }
+  };
+}
+
 export class PlaceField {
   #input;
   #list;
   #near;
   #onplace;
   #nothingFound;
-  /** @type {any[]} */
-  #found = [];
+  /** The results for the text in the field, or null until they have come. @type {any[] | null} */
+  #found = null;
   #active = -1;
   /** @type {AbortController | null} */
   #request = null;
@@ -31,9 +52,10 @@ export class PlaceField {
    * @param {object} options
    * @param {() => {lon: number, lat: number} | null | undefined} options.near
    * @param {(place: Place | null, result?: any) => unknown} options.onplace Also gets the result of search_places, if she chose one.
+   * @param {() => unknown} [options.onleave] Called when the field loses the focus.
    * @param {string} [options.nothingFound]
    */
-  constructor(id, { near, onplace, nothingFound }) {
+  constructor(id, { near, onplace, onleave, nothingFound }) {
     this.#input = inputById(id);
     this.#list = byId(`${id}-list`);
     this.#near = near;
@@ -41,18 +63,36 @@ export class PlaceField {
     this.#nothingFound = nothingFound;
     this.#input.addEventListener("input", () => {
       clearTimeout(this.#timer);
+      this.#request?.abort();
+      // The field must never show one place and hold another.
+      this.place = this.#found = null;
       this.#timer = setTimeout(() => this.#search(), PAUSE_MS);
+      onplace(null);
     });
     this.#input.addEventListener("keydown", (event) => this.#key(event));
     this.#input.addEventListener("blur", () => {
       this.#close();
-      this.#input.value = this.place?.name ?? this.#input.value;
+      onleave?.();
     });
-    this.#input.addEventListener("focus", () => this.#input.select());
+    this.#input.addEventListener("focus", () => {
+      this.#input.select();
+      if (this.isUnfinished) {
+        this.#search();
+      }
+    });
     // If the field already has the focus, search at once: on a slow phone, people start typing before this script has loaded.
-    if (document.activeElement === this.#input) {
+    if (this.hasFocus) {
       queueMicrotask(() => this.#search());
     }
+  }
+
+  get hasFocus() {
+    return document.activeElement === this.#input;
+  }
+
+  /** Whether she has typed something, but not chosen a place for it. */
+  get isUnfinished() {
+    return !this.place && this.#input.value.trim() !== "";
   }
 
   /** @param {Place | null} place @param {any} [result] */
@@ -84,6 +124,7 @@ export class PlaceField {
 
   async #search() {
     const query = this.#input.value.trim();
+    clearTimeout(this.#timer);
     this.#request?.abort();
     if (!query) {
       this.#close();
@@ -93,17 +134,17 @@ export class PlaceField {
     const { signal } = this.#request;
     const { lon, lat } = this.#near() ?? {};
     let whyEmpty = this.#nothingFound ?? t("no_place");
-    try {
-      this.#found = await rpc("search_places", { query, lon, lat }, { bearer: null, signal });
-    } catch (error) {
-      if (signal.aborted) {
-        return;
-      }
-      this.#found = [];
-      whyEmpty = reason(error);
+    const found = await rpc("search_places", { query, lon, lat }, { bearer: null, signal }).catch((error) => {
+      whyEmpty = signal.aborted ? "" : reason(error);
+      return [];
+    });
+    if (signal.aborted) {
+      return;
     }
+    const results = found.map(translated);
+    this.#found = results;
     this.#active = -1;
-    const options = this.#found.map((place, i) => this.#option(place, i));
+    const options = results.map((place, i) => this.#option(place, i));
     this.#list.replaceChildren(
       ...(options.length ? options : [make("li", { class: "soft", role: "option", "aria-disabled": "true" }, whyEmpty)]),
     );
@@ -132,7 +173,7 @@ export class PlaceField {
     this.set({ name, lon, lat }, result);
     // On a touch screen, move the focus out of the input to close the on-screen keyboard. It stays on the field for a screen reader.
     const field = this.#input.parentElement;
-    if (field && document.activeElement === this.#input && matchMedia("(pointer: coarse)").matches) {
+    if (field && this.hasFocus && matchMedia("(pointer: coarse)").matches) {
       field.tabIndex = -1;
       field.focus({ preventScroll: true });
     }
@@ -141,15 +182,30 @@ export class PlaceField {
   #close() {
     clearTimeout(this.#timer);
     this.#request?.abort();
+    this.#found = null;
     this.#list.hidden = true;
     this.#input.setAttribute("aria-expanded", "false");
     this.#input.removeAttribute("aria-activedescendant");
   }
 
+  /** Choose the selected result, or else the first. If the results for the text have not come yet, wait for them. */
+  async #confirm() {
+    if (!this.#found && this.isUnfinished) {
+      await this.#search();
+    }
+    const result = this.#found?.[Math.max(0, this.#active)];
+    if (result?.notice && this.#active < 0) {
+      // The first result is not quite what was typed, so select it and let the person confirm it.
+      this.#key(new KeyboardEvent("keydown", { key: "ArrowDown" }));
+    } else if (result) {
+      this.#choose(result);
+    }
+  }
+
   /** @param {KeyboardEvent} event */
   #key(event) {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    const count = this.#list.hidden ? 0 : this.#found.length;
+    const count = this.#found?.length ?? 0;
     if (step && count) {
       event.preventDefault();
       this.#list.children[this.#active]?.setAttribute("aria-selected", "false");
@@ -160,12 +216,7 @@ export class PlaceField {
       this.#input.setAttribute("aria-activedescendant", option.id);
     } else if (event.key === "Enter") {
       event.preventDefault();
-      if (count && this.#active < 0 && this.#found[0].notice) {
-        // The first result is not quite what was typed, so select it and let the person confirm it.
-        this.#key(new KeyboardEvent("keydown", { key: "ArrowDown" }));
-      } else if (count) {
-        this.#choose(this.#found[Math.max(0, this.#active)]);
-      }
+      this.#confirm();
     } else if (event.key === "Escape") {
       this.#close();
     }

@@ -6,12 +6,12 @@ import { unreachableText } from "../account/unreachable.js";
 import { scene } from "../map/scene.js";
 import { buttonsReportingTo } from "../shared/buttons.js";
 import { centreOf, covers, currentCity } from "../shared/city.js";
-import { buttonById, byId, inputById, make, say } from "../shared/dom.js";
+import { buttonById, byId, inputById, say } from "../shared/dom.js";
+import { panels } from "../shared/panels.js";
 import { lastFix, whereAmI } from "../shared/position.js";
 import { preference, recall, setPreference } from "../shared/preferences.js";
 import { clock, reason, t } from "../shared/words.js";
 import { knownContacts, refreshHelp } from "../sos/emergency.js";
-import { lacksGuidance } from "../walk/maneuvers.js";
 import { askForScreen } from "../walk/screen.js";
 import { mayStart, startWalk } from "../walk/start-walk.js";
 import { askForTime } from "../walk/time-form.js";
@@ -19,15 +19,19 @@ import { tracking } from "../walk/tracking.js";
 import { inMinutes, minutesAllowed } from "../walk/watch-changes.js";
 import { chooseWatch } from "../walk/watch-choice.js";
 import { invitedNames, whoIsTold } from "../walk/watch-state.js";
+import { Comparison } from "./comparison.js";
 import { isUnmapped, showCity } from "./coverage.js";
+import { Departure } from "./departure.js";
+import { keepPlan, keptPlan } from "./kept-plan.js";
 import { MODES, mode, showMode, timeAndNote } from "./modes.js";
-import { PlaceField } from "./places.js";
+import { keepFocusUntilClick, PlaceField } from "./places.js";
 import { chooseOptions, drawOptionCount } from "./route-options.js";
-import { isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
-import { cards, facts, fetchGuidance, findWalks, mapLines, steps } from "./walks.js";
-import { Week } from "./week.js";
+import { drawSavedButtons } from "./saved-buttons.js";
+import { inHerLanguage, isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
+import { findWalks, hasNewWarnings } from "./walks.js";
 
-const SLIDER_PAUSE_MS = 250;
+/** A clock's field reports each digit, so the search waits for the next one. */
+const TYPING_PAUSE_MS = 250;
 /** A position older than this is not used as the start of a route, because the walker may have moved since. */
 const FRESH_FIX_MS = 30000;
 /** A timer waits at most this long for a position, because it works without one. */
@@ -38,11 +42,10 @@ const TIMER_FIX_MS = 1000;
  */
 const RETRY_PAUSES_MS = [2000, 4000, 8000, 16000];
 
-/** The last response of the API function `safe_routes`, or null if no routes are shown. @type {any} */
-let answer = null;
-let chosen = 0;
-/** The routes whose guidance is being fetched. */
-const fetching = new Set();
+/** The routes that are shown. @type {Comparison | null} */
+let routes = null;
+/** The aversion to risk of the route that she has chosen, so that a search for another time keeps her choice. @type {number | null} */
+let aversion = null;
 /** The minutes until the arrival deadline, if the walker has set them herself. @type {number | null} */
 let ownMinutes = null;
 let timer = 0;
@@ -53,22 +56,21 @@ let origin = null;
 /** @type {import("../shared/city.js").City | undefined} */
 let city;
 let isSignedIn = false;
-let shownPlaces = "";
 
 /** @returns {{lon: number, lat: number} | undefined} */
 const near = () => from.place ?? (isUnmapped ? null : lastFix()) ?? (city && centreOf(city));
 // If the "From" field is empty, routes start at the walker's current position.
-const from = new PlaceField("from", { near, onplace: () => replan() });
-const to = new PlaceField("to", { near, onplace: () => changeDestination() });
-const week = new Week((hour) => {
-  scene.setHour(hour, week.departure);
-  if (to.place) {
-    replan(SLIDER_PAUSE_MS);
-  }
+const from = new PlaceField("from", { near, onplace: changeTrip, onleave: () => drawPlaces() });
+const to = new PlaceField("to", { near, onplace: changeTrip, onleave: () => drawPlaces() });
+const departure = new Departure(() => replan(TYPING_PAUSE_MS));
+const openPanel = panels(byId("plan"), () => {
+  drawPanel();
+  // The bottom panel has changed its height, so fit the routes to what is visible of the map.
+  scene.refit();
 });
 
-function changeDestination() {
-  ownMinutes = null;
+function changeTrip() {
+  ownMinutes = aversion = null;
   replan();
 }
 
@@ -77,7 +79,8 @@ function replan(pause = 0) {
   request?.abort();
   say(byId("plan-trouble"), "");
   drawPlaces();
-  if (to.place && mode === "walk") {
+  if (to.place && !from.isUnfinished && mode === "walk") {
+    departure.draw();
     byId("ended").hidden = true;
     byId("plan").setAttribute("aria-busy", "true");
     buttonById("start").disabled = true;
@@ -97,9 +100,12 @@ async function search(destination, failures = 0) {
   const { signal } = request;
   const start = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI());
   try {
-    const found = start && (await findWalks(start, destination, { departure: week.departure, signal, guided: "safest" }));
+    const found = start && (await findWalks(start, destination, { departure: departure.time, signal, guided: "safest" }));
     if (signal.aborted) {
       return;
+    }
+    if (found && departure.setTimeZone(found.time_zone)) {
+      return search(destination);
     }
     origin = start && { name: "", lon: start.lon, lat: start.lat };
     showWalks(found);
@@ -120,70 +126,39 @@ async function search(destination, failures = 0) {
       timer = setTimeout(search, RETRY_PAUSES_MS[failures] * (1 + Math.random() / 2), destination, failures + 1);
     }
   }
-  byId("from-field").hidden = Boolean(answer) && !from.place && !isExpanded();
+  byId("from-field").hidden &&= Boolean(routes);
 }
 
-/** @param {any} found */
-function showWalks(found) {
-  answer = found;
+/** @param {any} answer The response of `safe_routes`, or null to show no routes. */
+function showWalks(answer) {
+  routes = answer && new Comparison(answer, { departure: departure.time, aversion, onchoose: chooseRoute });
   byId("plan").removeAttribute("aria-busy");
   buttonById("start").disabled = false;
-  byId("found").hidden = byId("directions").hidden = !answer;
+  byId("found").hidden = byId("show-steps").hidden = !routes;
   byId("more").hidden = mode === "timer";
-  byId("go").hidden = !answer && mode === "walk";
-  if (!answer) {
-    expand(false);
+  byId("go").hidden = !routes && mode === "walk";
+  // The time stays open, because another hour may have a route.
+  if (!routes && byId("when").hidden) {
+    openPanel("");
   }
-  drawComparing();
-  if (answer) {
-    chosen = answer.features.length - 1;
-    byId("cards").replaceChildren(...cards(answer.features, chosen, choose));
-    choose(chosen);
-    week.in(answer.time_zone);
-  } else {
-    drawScene();
-  }
+  drawPanel();
+  drawScene();
   if (!tracking.walk && to.place) {
-    const ends = [answer && origin, to.place].filter(Boolean).map(({ lon, lat }) => [lon, lat]);
-    scene.fit([...ends, ...(answer?.features ?? []).flatMap(({ geometry }) => geometry.coordinates)]);
+    const ends = [routes && origin, to.place].flatMap((end) => (end ? [[end.lon, end.lat]] : []));
+    scene.fit([...ends, ...(routes?.points ?? [])]);
   }
 }
 
-/** @param {number} i */
-function choose(i) {
-  chosen = i;
-  const { properties } = answer.features[i];
-  const { summary, details } = facts(properties, answer);
-  byId("facts").replaceChildren(...summary);
-  byId("details").replaceChildren(...details);
-  byId("steps").replaceChildren(...steps(properties));
+function chooseRoute() {
+  aversion = routes?.chosen.properties.aversions.at(-1);
   drawDeadline();
   drawScene();
-  addGuidance(answer.features[i]);
 }
 
-/** Fetch a route's guidance if it has none. "Start" does not wait for it. @param {any} feature */
-async function addGuidance(feature) {
-  if (!lacksGuidance(feature.properties) || fetching.has(feature)) {
-    return;
-  }
-  fetching.add(feature);
-  const guidance = await fetchGuidance(feature.properties, feature.geometry.coordinates).catch(() => undefined);
-  fetching.delete(feature);
-  // Make a copy, because a walk that has started meanwhile would not notice a change to its route.
-  feature.properties = { ...feature.properties, guidance };
-  if (feature === answer?.features[chosen]) {
-    byId("steps").replaceChildren(...steps(feature.properties));
-    if (!guidance) {
-      byId("details").append(make("li", { class: "soft" }, t("brief_directions")));
-    }
-  }
-}
-
-const plannedMinutes = () => ownMinutes ?? minutesAllowed(answer.features[chosen]);
+const plannedMinutes = () => ownMinutes ?? minutesAllowed(routes?.chosen);
 
 function drawDeadline() {
-  say(byId("plan-times"), answer ? t("asks_at", { time: clock(inMinutes(plannedMinutes())) }) : "");
+  say(byId("plan-times"), routes ? t("asks_at", { time: clock(inMinutes(plannedMinutes())) }) : "");
 }
 
 function changeDeadline() {
@@ -209,32 +184,24 @@ export function chooseCity(chosenCity) {
     to.set(null);
   }
   origin = { ...centreOf(city), name: t("city_centre", { city: city.display_name }) };
+  departure.setTimeZone(city.time_zone);
   from.set(origin);
-  week.in(city.time_zone);
   showCity(city);
 }
 
 function drawScene() {
   if (!tracking.walk) {
-    const lines = (answer?.features ?? []).map(({ geometry }) => geometry.coordinates);
-    const others = lines.filter((_, i) => i !== chosen);
-    scene.draw(answer ? mapLines(lines[chosen], answer.features[chosen].properties, others) : [], from.place, to.place);
+    scene.draw(routes?.lines ?? [], from.place, to.place, routes?.choices);
   }
 }
 
 function drawPlaces() {
   const places = savedPlaces();
-  const chips = places.map((place) =>
-    make("button", { type: "button", class: isHome(place) ? "first" : null, onclick: () => to.set(place) }, place.name),
-  );
-  // Redraw the buttons for the saved places only if those places have changed, because a tap is
-  // lost if its button is replaced while the finger is on it.
-  if (JSON.stringify(places) !== shownPlaces) {
-    shownPlaces = JSON.stringify(places);
-    byId("saved").replaceChildren(...chips);
-  }
+  drawSavedButtons(places, (place) => to.set(place));
   byId("saved").hidden = Boolean(to.place) || !places.length;
-  byId("clear").hidden = !to.place;
+  byId("clear").hidden = !to.place && !to.isUnfinished;
+  byId("when-button").hidden = mode !== "walk" || !(to.place || departure.planned);
+  byId("unchosen").hidden = ![from, to].some((field) => field.isUnfinished && !field.hasFocus);
   byId("save-home").hidden = !to.place || mode === "timer" || places.some(isHome);
 }
 
@@ -249,38 +216,57 @@ function drawWatch() {
   say(byId("plan-watch-by"), isSignedIn && watchBy ? t(`by_${watchBy}_short`) : "");
 }
 
-const isExpanded = () => !byId("options").hidden;
-
-/** While routes are compared, the styles leave more of a phone's screen to the map. */
-const drawComparing = () => byId("plan").classList.toggle("comparing", Boolean(answer) && !isExpanded());
-
-/** @param {boolean} isOpen */
-function expand(isOpen) {
-  byId("options").hidden = !isOpen;
-  byId("from-field").hidden = !isOpen && !from.place;
-  byId("more").setAttribute("aria-expanded", String(isOpen));
-  drawComparing();
+/** While routes are compared, the styles leave more of a phone's screen to the map. "More" shows the rest. */
+function drawPanel() {
+  const isExpanded = !byId("options").hidden;
+  byId("from-field").hidden = !isExpanded && !from.place && !from.isUnfinished && !from.hasFocus;
+  byId("plan").classList.toggle("comparing", Boolean(routes) && !isExpanded);
   drawDeadline();
 }
 
 const chosenEnd = () => to.place && { name: to.place.name, lon: to.place.lon, lat: to.place.lat };
 
-function leavePlanner() {
-  byId("way-to").focus();
+function planForNow() {
+  departure.planned = null;
+  departure.draw();
+  openPanel("");
+}
+
+function clearPlan() {
+  planForNow();
   from.set(null);
   to.set(null);
-  week.toNow();
   chooseMode("walk");
+}
+
+function leavePlanner() {
+  byId("way-to").focus();
+  clearPlan();
+}
+
+/** Replace routes of another time with those for now. Resolves to the route to start, unless it has a warning that she has not seen. */
+async function routeForNow() {
+  const seen = routes?.chosen;
+  if (!to.place || routes?.isCurrent) {
+    return seen;
+  }
+  planForNow();
+  byId("plan").setAttribute("aria-busy", "true");
+  await search(to.place);
+  if (routes && hasNewWarnings(routes.chosen.properties, seen.properties)) {
+    say(byId("plan-trouble"), t("route_for_now"));
+    return undefined;
+  }
+  return routes?.isCurrent ? routes.chosen : undefined;
 }
 
 async function startOnRoute() {
   askForScreen();
-  const plan = {
-    feature: answer.features[chosen],
-    from: origin,
-    to: chosenEnd(),
-    minutes: ownMinutes,
-  };
+  const feature = await routeForNow();
+  if (!feature) {
+    return;
+  }
+  const plan = { feature, from: origin, to: chosenEnd(), minutes: ownMinutes };
   const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch("start")));
   if (watchBy) {
     await startWalk({ ...plan, watchBy, checkInEvery: inputById("check-in-every").value });
@@ -291,7 +277,9 @@ async function startOnRoute() {
 /** Start a timer or a ride. Neither needs a route, a destination or a position. @param {{minutes: number, note: string}} form */
 async function startByTime(form) {
   const isRide = mode === "ride";
-  if (await mayStart()) {
+  if (isRide && to.isUnfinished) {
+    to.reopen();
+  } else if (await mayStart()) {
     const here = lastFix(FRESH_FIX_MS) ?? (await whereAmI(TIMER_FIX_MS));
     const ride = isRide && { to: chosenEnd(), isRide, checkInEvery: inputById("check-in-every").value };
     await startWalk({ ...form, from: here, to: null, ...ride });
@@ -313,6 +301,8 @@ export function planTrip(begin, end) {
   chooseMode("walk");
   if (begin) {
     from.setPoint(begin);
+  } else {
+    from.set(null);
   }
   if (end.name) {
     to.set({ ...end, name: end.name });
@@ -327,32 +317,30 @@ export function planTrip(begin, end) {
  */
 export function pickOnMap(at) {
   // Ignore taps once routes are shown, so that a stray tap does not replace the destination.
-  if (mode === "walk" && !answer) {
+  if (mode === "walk" && !routes) {
     (to.place && !origin ? from : to).setPoint(at);
   } else if (mode === "ride" && !to.place) {
     to.setPoint(at);
   }
 }
 
+function restorePlan() {
+  const kept = keptPlan();
+  // On a slow phone, she may have begun to type another destination.
+  if (kept?.to && !to.isUnfinished) {
+    departure.restore(kept.planned);
+    chooseMode(kept.isRide ? "ride" : "walk");
+    from.set(kept.from);
+    to.set(inHerLanguage(kept.to));
+    ({ aversion } = kept);
+  }
+  keepPlan(() => ({ from: from.place, to: to.place, planned: departure.planned, aversion, isRide: mode === "ride" }));
+}
+
 export async function beginPlan() {
   const onPress = buttonsReportingTo(byId("plan-trouble"));
   byId("trip").onsubmit = (event) => event.preventDefault();
-  // Keep the text field focused until the click has happened. On a phone, losing the focus shrinks the bottom panel, which would move the
-  // button away from under the finger.
-  byId("plan").onmousedown = (event) => {
-    const field = document.activeElement;
-    if (field instanceof HTMLInputElement && event.target instanceof Element && event.target.closest("button, .card")) {
-      event.preventDefault();
-      addEventListener("click", () => field.blur(), { once: true });
-    }
-  };
-  byId("more").onclick = () => {
-    expand(!isExpanded());
-    if (!isExpanded()) {
-      // The bottom panel has shrunk, so fit the routes to the larger visible area of the map.
-      scene.refit();
-    }
-  };
+  keepFocusUntilClick(byId("plan"));
   byId("from-here").onclick = () => from.set(null);
   byId("clear").onclick = () => to.set(null);
   inputById("tell-arrival").checked = preference("tellArrival");
@@ -362,6 +350,7 @@ export async function beginPlan() {
   for (const name of MODES) {
     byId(`mode-${name}`).onclick = () => chooseMode(name);
   }
+  restorePlan();
   onPress("plan-time", changeDeadline);
   onPress("plan-watch-by", () => chooseWatch("change").then(drawWatch));
   onPress("save-home", async () => {
@@ -384,7 +373,9 @@ export async function beginPlan() {
   });
   city = await currentCity();
   if (city) {
-    week.in(answer?.time_zone ?? city.time_zone);
+    if (!departure.timeZone && departure.setTimeZone(city.time_zone)) {
+      replan();
+    }
   } else if (!navigator.onLine) {
     say(byId("plan-trouble"), t("no_connection"));
   }

@@ -13,8 +13,11 @@ import { t, translations } from "../shared/words.js";
  */
 export const isHome = ({ name }) => translations("home").some((home) => home.toLowerCase() === name.trim().toLowerCase());
 
+/** @template {{name: string}} Place @param {Place} place @returns {Place} */
+export const inHerLanguage = (place) => (isHome(place) ? { ...place, name: t("home") } : place);
+
 /** Return the cached saved places, with the walker's home first. @returns {SavedPlace[]} */
-export const savedPlaces = () => (recall("places") ?? []).sort((a, b) => Number(isHome(b)) - Number(isHome(a)));
+export const savedPlaces = () => (recall("places") ?? []).map(inHerLanguage).sort((a, b) => Number(isHome(b)) - Number(isHome(a)));
 
 export async function refreshPlaces() {
   remember("places", await rpc("my_places"));

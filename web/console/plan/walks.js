@@ -7,7 +7,7 @@ import { make } from "../shared/dom.js";
 import { circle, cut } from "../shared/geometry.js";
 import { preference } from "../shared/preferences.js";
 import { distance, language, list, minutes, month, number, t, units } from "../shared/words.js";
-import { maneuvers } from "../walk/maneuvers.js";
+import { maneuverIcon, maneuvers } from "../walk/maneuvers.js";
 import { avoidedPlaces, optionsVersion, unmetWishes, wishes } from "./wishes.js";
 
 const DAY_MS = 86400000;
@@ -68,15 +68,20 @@ export async function fetchGuidance({ search: { from, to, departure } }, line) {
 
 /** @param {number | null} risk */
 const riskClass = (risk) => (risk === null ? "risk-unknown" : `risk-${Math.round(Math.min(1, Math.max(0, risk)) * 4)}`);
-/** Return a step's length and risk. A walk that an earlier release has stored has no levels. @param {any} step */
-const stepFacts = (step) => [distance(step.distance), step.risk_level && t(`risk_${step.risk_level}`)].filter(Boolean).join(" · ");
+/**
+ * Return a step's length and risk. A walk that an earlier release has stored has no levels, and one without crime data has a warning instead.
+ * @param {any} step
+ * @param {any} walk
+ */
+const stepFacts = (step, walk) =>
+  [distance(step.distance), walk.risk !== null && step.risk_level && t(`risk_${step.risk_level}`)].filter(Boolean).join(" · ");
 
 /**
  * Return a route's translated label. If the route has several labels, use the most cautious one. But if a safer route is compared with
  * this one, or its risk is unknown, call it the shortest.
  * @param {any} walk
  */
-function label(walk) {
+export function label(walk) {
   const isShortest = walk.label === "shortest, balanced" || (walk.label.startsWith("shortest") && walk.risk === null);
   return t(`label_${isShortest ? "shortest" : walk.label.split(", ").at(-1)}`);
 }
@@ -106,20 +111,23 @@ function cardGain(walk, shortest) {
  * Return a selectable card for each route, with its cost and its gain.
  * The cards are radio buttons, so the arrow keys move between them.
  * @param {any[]} features
- * @param {number} chosen
- * @param {(i: number) => void} onchoose
+ * @param {(feature: any) => void} onchoose
  */
-export function cards(features, chosen, onchoose) {
-  return features.map(({ properties: walk }, i) =>
-    make(
+export function cards(features, onchoose) {
+  const shortest = features[0].properties;
+  return features.map((feature, i) => {
+    const walk = feature.properties;
+    // A low screen has room for only this figure on each card. The words for it stand below the cards.
+    const saving = walk !== shortest && walk.advantages.includes("less_crime") ? `−${crimeAvoided(walk, shortest)}%` : null;
+    return make(
       "label",
       { class: "card" },
-      make("input", { type: "radio", name: "walk", value: i, checked: i === chosen, onchange: () => onchoose(i) }),
+      make("input", { type: "radio", name: "walk", value: i, onchange: () => onchoose(feature) }),
       make("strong", {}, label(walk)),
-      make("span", {}, make("b", {}, minutes(walk.duration_s)), " ", make("small", {}, distance(walk.length_m))),
-      make("span", { class: "gain" }, cardGain(walk, features[0].properties)),
-    ),
-  );
+      make("span", { "data-saving": saving }, make("b", {}, minutes(walk.duration_s)), " ", make("small", {}, distance(walk.length_m))),
+      make("span", { class: "gain" }, cardGain(walk, shortest)),
+    );
+  });
 }
 
 /**
@@ -209,6 +217,9 @@ function warnings(walk) {
   ].filter((sentence) => sentence !== false);
 }
 
+/** Return whether a route has a kind of warning that another one lacks. @param {any} walk @param {any} other */
+export const hasNewWarnings = (walk, other) => walk.cautions.some((/** @type {string} */ caution) => !other.cautions.includes(caution));
+
 /**
  * Describe a route in list items. `summary` has its warnings and the advantages that its card leaves unexplained, and is always shown.
  * `details` has the other advantages and the unmarked crossings, and is shown under "More". The age of the crime data is a warning if they
@@ -246,7 +257,7 @@ export function facts(walk, answer) {
   const item = (kind, text) => (text ? [make("li", { class: kind }, text)] : []);
   const plain = gain || warned.length || cardGain(walk, shortest) ? undefined : details.shift();
   return {
-    summary: [...item("good", gain), ...item("soft", plain), ...item("bad", warned.join(" "))],
+    summary: [...item("good", gain), ...item("soft", plain), ...warned.flatMap((text) => item("bad", text))],
     details: details.flatMap((text) => item("soft", text)),
   };
 }
@@ -271,8 +282,9 @@ export function steps(walk) {
     return make(
       "li",
       { class: `step ${riskClass(step.risk)}` },
+      make("svg", { viewBox: "0 0 24 24", "aria-hidden": "true" }, maneuverIcon(step.maneuver)),
       make("span", { class: "what" }, step.maneuver.instruction),
-      step.distance ? make("span", { class: "soft" }, stepFacts(step)) : null,
+      step.distance ? make("span", { class: "soft" }, stepFacts(step, walk)) : null,
       notes.map((note) => make("span", { class: "why" }, note)),
     );
   });

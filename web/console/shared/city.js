@@ -15,6 +15,7 @@ import { recall, recallList, remember } from "./preferences.js";
  * @property {number[]} bounds
  * @property {number[]} centre
  * @property {string} time_zone
+ * @property {string | null} data_until null if the city has no crime data.
  */
 
 /** The emergency number to show if the local one is unknown. Mobile networks in most countries forward 112 to the local number. */
@@ -43,14 +44,24 @@ export function covers({ bounds: [west, south, east, north] }, { lon, lat }) {
 /** @param {City} city */
 export const centreOf = (city) => ({ lon: city.centre[0], lat: city.centre[1] });
 
-/**
- * Return the city nearest to the walker. If the position is unknown, return the city that the walker was last in, or failing that the
- * newest city.
- */
+/** Return whether a place lies in a city that has no crime data at all. @param {{lon: number, lat: number}} place */
+export const lacksCrimeData = (place) => cities.find((city) => covers(city, place))?.data_until === null;
+
+/** Return whether the phone is set to a city's time zone. Intl gives a zone that has several names the same one. @param {City} city */
+const hasPhoneZone = ({ time_zone }) => Intl.DateTimeFormat("en", { timeZone: time_zone }).resolvedOptions().timeZone === phoneTimeZone();
+
+/** Return the likeliest city without a position: the one that she was last in, one in the phone's time zone or country, or the newest. */
+const likeliestCity = () =>
+  cities.find(({ name }) => name === recall("city")) ??
+  cities.find(hasPhoneZone) ??
+  cities.find(({ country }) => country && country === localFacts()?.country) ??
+  cities.at(0);
+
+/** Return the city nearest to the walker. */
 function nearestCity() {
   const here = lastFix();
   if (!here || !cities.length) {
-    return cities.find(({ name }) => name === recall("city")) ?? cities.at(0);
+    return likeliestCity();
   }
   const city = cities.reduce((a, b) => (metresBetween(here, centreOf(a)) <= metresBetween(here, centreOf(b)) ? a : b));
   if (recall("city") !== city.name) {
@@ -69,6 +80,9 @@ export async function currentCity() {
     () => undefined,
   );
   await loading;
+  if (cities.length > 1 && !lastFix() && !cities.some(hasPhoneZone)) {
+    await refreshLocalFacts();
+  }
   return nearestCity();
 }
 
@@ -108,7 +122,10 @@ function nearbyCity() {
 /** Resolve to the code of the country whose phone numbers she probably types. @returns {Promise<string | undefined>} */
 export async function currentCountry() {
   await currentCity();
-  return nearbyCity()?.country ?? (await refreshLocalFacts())?.country;
+  const city = nearbyCity();
+  // Without a position the city is a guess, which counts for less than the phone's time zone.
+  const isCertain = city && (lastFix() || hasPhoneZone(city));
+  return (isCertain && city.country) || ((await refreshLocalFacts())?.country ?? city?.country);
 }
 
 export function emergencyNumber() {

@@ -20,6 +20,7 @@ import { remember } from "./preferences.js";
 import { registerWorker, renewPush, unsubscribePush } from "./push.js";
 import { prepareSound } from "./sound.js";
 import { remove } from "./store.js";
+import { fitTabs } from "./tabs.js";
 import { clock, t, translate } from "./words.js";
 
 export { onPerson, signedIn } from "../account/account.js";
@@ -111,6 +112,7 @@ function drawWalkBar() {
 
 export function begin() {
   translate();
+  fitTabs();
   document.title = `${t("title")} · ${t("service")}`;
   byId("alone").hidden = true;
   onPerson((who) => say(byId("account"), t(who ? "sign_out" : "sign_in")));

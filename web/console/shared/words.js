@@ -7,6 +7,8 @@ import { preference } from "./preferences.js";
 
 const METRES_PER_MILE = 1609.344;
 const METRES_PER_FOOT = 0.3048;
+/** The limit of core.check_trip, which its error names in kilometres. */
+const LONGEST_WALK_M = 30000;
 /** SMS and e-mails write "09:05" and "23:10" in every language, so the pages do too. @type {Intl.DateTimeFormatOptions} */
 const TIME_OF_DAY = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
 
@@ -62,7 +64,7 @@ export function reason(error) {
     return t(`no_way_${error.argument}`);
   }
   if (has(`error_${error.code}`)) {
-    return t(`error_${error.code}`, { details: error.details });
+    return t(`error_${error.code}`, { details: error.details, longest_walk: distance(LONGEST_WALK_M) });
   }
   return error.status === 401 ? t("signed_out") : [error.message, error.hint].filter(Boolean).join(" ");
 }
@@ -126,20 +128,3 @@ export function fromNow(moment) {
   const format = new Intl.RelativeTimeFormat(locale, { style: "short" });
   return left < 120 ? format.format(Math.max(1, Math.round(left)), "minute") : format.format(Math.round(left / 60), "hour");
 }
-
-/**
- * Return a function that formats an hour of the week with the options `form`. Hour 0 is the start of Monday.
- * @param {Intl.DateTimeFormatOptions} form
- */
-function ofWeek(form) {
-  // Create the formatter on first use and reuse it, because creating one takes several milliseconds on a slow phone.
-  let format;
-  return (/** @type {number} */ hour) => {
-    format ??= new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...form });
-    return format.format(Date.UTC(2024, 0, 1, hour));
-  };
-}
-const dayOf = ofWeek({ weekday: "short" });
-/** @param {number} day The day of the week, where 0 is Monday. */
-export const dayName = (day) => dayOf(day * 24);
-export const hourName = ofWeek({ weekday: "long", ...TIME_OF_DAY });

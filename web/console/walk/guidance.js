@@ -75,10 +75,11 @@ export class Guide {
     return Math.min(i, this.#steps.length - 2);
   }
 
-  /** The next maneuver and the metres to it, or null if the route has no steps. */
+  /** The next maneuver, the metres to it and the number of steps that she has finished, or null if the route has no steps. */
   get next() {
-    const step = this.#steps[this.#current];
-    return step ? { maneuver: this.#steps[this.#current + 1].maneuver, metres: Math.max(0, step.ends - this.#along) } : null;
+    const stepsBehind = this.#current;
+    const step = this.#steps[stepsBehind];
+    return step ? { maneuver: this.#steps[stepsBehind + 1].maneuver, metres: Math.max(0, step.ends - this.#along), stepsBehind } : null;
   }
 
   /** The next maneuver in words, with its distance unless the walker is there. */

@@ -11,6 +11,7 @@ import { buttonsReportingTo } from "../shared/buttons.js";
 import { covers, knownCities } from "../shared/city.js";
 import { byId, inputById, say } from "../shared/dom.js";
 import { metresBetween } from "../shared/geometry.js";
+import { panels } from "../shared/panels.js";
 import { bestFix, lastFix } from "../shared/position.js";
 import { preference, recall, remember, setPreference } from "../shared/preferences.js";
 import { distance, language, minutes, t } from "../shared/words.js";
@@ -18,7 +19,7 @@ import { isSilenced, mayMakeSound } from "../sos/silence.js";
 import { drawDeadline } from "./deadline.js";
 import { askToEndWalk } from "./end-walk.js";
 import { Guide } from "./guidance.js";
-import { lacksGuidance, maneuvers } from "./maneuvers.js";
+import { lacksGuidance, maneuverIcon, maneuvers } from "./maneuvers.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
 import { changeWalk, continueHere, onTracking, tracking } from "./tracking.js";
 import {
@@ -39,7 +40,6 @@ const AT_DESTINATION_M = 30;
 const GUIDANCE_RETRY_MS = 30000;
 /** @type {number[][]} */
 const NO_LINE = [];
-const ARROW_DEGREES = { "slight right": 45, right: 90, "sharp right": 135, uturn: 180, "sharp left": -135, left: -90, "slight left": -45 };
 
 /** It is null without a route, during a ride, and for the walk of another device. @type {Guide | null} */
 let guide = null;
@@ -57,6 +57,11 @@ let isFollowing = true;
 let shownNotice = "";
 let shownDeadline = "";
 let guidanceTimer = 0;
+
+const openPanel = panels(byId("under-way"), () => {
+  inputById("show-route").checked = preference("showRoute");
+  scene.refit();
+});
 
 /** Give a direction to the screen reader and the voice. Both would give away a walker who is hiding. @param {string | null} text */
 async function announce(text) {
@@ -103,7 +108,11 @@ function drawTurn(guide, walk) {
   const question = proposed ? t("walk_instead", { place: proposed.name }) : t("off_route");
   byId("turn").hidden = !next && !isAsking;
   byId("turn").dataset.kind = isAsking ? "question" : isLast ? "arrive" : "turn";
-  byId("turn-arrow").style.rotate = `${ARROW_DEGREES[next?.maneuver.modifier] ?? 0}deg`;
+  byId("turn-arrow").replaceChildren(maneuverIcon(isLast ? { type: "arrive" } : (next?.maneuver ?? {})));
+  // The directions begin with the step that she is on.
+  for (const [i, step] of byId("way-steps").querySelectorAll("li").entries()) {
+    step.hidden = i < (next?.stepsBehind ?? 0);
+  }
   say(byId("turn-distance"), isAsking || isThere || !next ? "" : distance(next.metres));
   const notice = isAsking ? question : isThere ? t("at_destination") : "";
   say(byId("turn-text"), notice || (isLast ? walk.to?.name : next?.maneuver.instruction));
@@ -174,6 +183,7 @@ function draw() {
   if (!walk) {
     if (guidedLine) {
       guide = guidedLine = proposed = null;
+      openPanel("");
       byId("turn-spoken").textContent = shownNotice = "";
     }
     byId("turn").hidden = byId("link-field").hidden = true;
@@ -188,7 +198,10 @@ function draw() {
     guidedFix = null;
     isFollowing = true;
     byId("way-steps").replaceChildren(...steps(route));
-    byId("way-directions").hidden = !route;
+    byId("way-show-steps").hidden = !route;
+    if (!route && !byId("way-directions").hidden) {
+      openPanel("");
+    }
     say(byId("way-notices"), [...(route?.unmetWishes ?? []), ...(lacksGuidance(route) ? [t("brief_directions")] : [])].join(" "));
     addGuidance();
     scene.draw(mapLines(line, route), null, walk.to);
@@ -235,7 +248,7 @@ async function changeOptions() {
   const hasChanged = await chooseOptions(() => lastFix() ?? tracking.walk?.to);
   const { walk } = tracking;
   if (walk && guide && (hasChanged || isOutdated(walk.route))) {
-    expand(false);
+    openPanel("");
     // Show the new circles and the warning now, because the search may fail.
     scene.draw(mapLines(walk.line, walk.route), null, walk.to);
     draw();
@@ -265,14 +278,7 @@ async function toggleRide() {
     const form = { title: t("ride_title"), why: t("timer_why"), label: t("done"), minutes: USUAL_MINUTES, note: watch?.note ?? "" };
     await askForTime(form, (minutes, note) => setNote(note).then(() => beginRide(minutes)));
   }
-  expand(false);
-}
-
-/** @param {boolean} isOpen */
-function expand(isOpen) {
-  inputById("show-route").checked = preference("showRoute");
-  byId("way-options").hidden = !isOpen;
-  byId("way-more").setAttribute("aria-expanded", String(isOpen));
+  openPanel("");
 }
 
 function hideLink() {
@@ -313,7 +319,6 @@ export function beginNavigation() {
       await changeWatchBy(watchBy);
     }
   });
-  byId("way-more").onclick = () => expand(byId("way-options").hidden);
   byId("show-route").onchange = () => {
     setPreference("showRoute", inputById("show-route").checked);
     // Hide the share link, because it was created with the previous value of `showRoute`.

@@ -34,6 +34,7 @@ async function followLink() {
   const trip = new RegExp(`^${PAIR}/${PAIR}$`).exec(fragment)?.slice(1).map(Number);
   const end = new RegExp(`^${PAIR}$`).exec(fields.get("to") ?? "");
   if (trip) {
+    history.replaceState(null, "", "/walk");
     planTrip({ lon: trip[0], lat: trip[1] }, { lon: trip[2], lat: trip[3] });
   } else if (end) {
     const place = { lon: Number(end[1]), lat: Number(end[2]), name: fields.get("name") ?? t("on_the_map") };
