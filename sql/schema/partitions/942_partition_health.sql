@@ -320,8 +320,8 @@ problems as (
             'Crimes are gone without an archive (%s, of %s).',
             sum(l.crimes), string_agg(to_char(l.lower_bound at time zone 'UTC', 'YYYY-MM'), ', ')
         ),
-        'Use `saferoute repair TABLE`, import their files again, or see docs/how-to/keep-partitions-healthy.md.'
-            as remedy
+        'Run `saferoute repair crime_data --yes`, or import their files again with '
+        '`saferoute import crime FILE --city CITY`.' as remedy
     from ops.lost_crimes() as l
     having count(*) > 0
 )

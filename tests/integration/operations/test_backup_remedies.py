@@ -1,7 +1,9 @@
 """The database judges the backups at once, and the command that it names makes them green again."""
 
+import os
 import re
 import shutil
+import signal
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
@@ -10,6 +12,7 @@ import psycopg
 import pytest
 
 from ops.database.backups import command as backup
+from ops.database.backups import recovery
 from tests.support.archived import Archived, archiving_primary
 from tests.support.command import saferoute_here
 from tests.support.waiting import wait_for
@@ -152,6 +155,41 @@ def test_archiving_that_somebody_has_diverted_is_red(archived, run) -> None:
         archived.execute("alter system reset archive_command")
         archived.execute("select pg_reload_conf()")
     wait_for(lambda: verdict(archived)[0] == "green", "a green state")
+
+
+def test_wal_that_waits_for_a_destination_that_hangs(archived, run) -> None:
+    with psycopg.connect(archived.conninfo, autocommit=True) as db:
+        db.execute("update ops.thresholds set amount = 1 where name = 'backup_wal_yellow_files'")
+        [(archiver,)] = db.execute(
+            "select pid from pg_stat_activity where backend_type = 'archiver'"
+        )
+        os.kill(archiver, signal.SIGSTOP)
+        try:
+            db.execute("select pg_switch_wal()")
+            run("backup", "health")
+        finally:
+            os.kill(archiver, signal.SIGCONT)
+        recovery.archive_everything(archived.conninfo)
+        mend(archived, run, "yellow", "are not backed up yet")
+        db.execute("update ops.thresholds set amount = 99 where name = 'backup_wal_yellow_files'")
+
+
+def test_damaged_pages_are_rebuilt_from_an_older_backup(archived, run) -> None:
+    archived.execute("create table public.notes as select 'kept' as note")
+    archived.execute("checkpoint")
+    with psycopg.connect(archived.conninfo) as db:
+        [(file,)] = db.execute("select pg_relation_filepath('public.notes')")
+    with (archived.server.data / file).open("r+b") as pages:
+        pages.seek(8000)
+        pages.write(b"rotten")
+    run("backup")
+    state, says, remedy = verdict(archived)
+    assert (state, "damaged pages" in says) == ("red", True)
+    assert "`saferoute restore --to latest`" in remedy
+    archived.go_back(archived.moment())  # The command needs an installation, and then does this.
+    mend(archived, run, "red", "")
+    with psycopg.connect(archived.conninfo) as db:
+        assert db.execute("table public.notes").fetchall() == [("kept",)]
 
 
 def test_another_passphrase_in_the_settings(archived, run) -> None:

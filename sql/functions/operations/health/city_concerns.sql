@@ -10,18 +10,25 @@ begin
             'Reported incidents have been waiting for a moderator: %s, the first for %s.',
             count(*), core.format_duration(now() - min(r.reported_at))
         ),
-        'Accept or refuse them at /report#moderate.'
+        'Decide them at /report#moderate. Or see `saferoute incidents list`, and run `saferoute incidents accept ID` '
+        'or `saferoute incidents refuse ID --reason REASON`.'
     from core.incident_reports as r
     where r.state = 'waiting' and r.reported_at < now() - (select core.threshold_time('incident_yellow_s'))
     having count(*) > 0
     union all
-    select 'feeds', 'yellow', format('%s, %s from %s: %s', f.city, f.content, f.url, f.problem), null
+    select
+        'feeds', 'yellow', format('%s, %s from %s: %s', f.city, f.content, f.url, f.problem),
+        format(
+            'To try again now, run `saferoute feeds refresh %1$s`. '
+            'If the feed is gone for good, run `saferoute feeds remove %1$s %2$s`.',
+            core.shell_word(f.city), core.shell_word(f.url)
+        )
     from ops.feeds as f
     where f.problem is not null
     union all
     select
         'feeds', 'yellow', format('The map of %s was imported long ago, on %s.', c.name, c.imported_at::date),
-        'Import a newer one.'
+        format('Import a newer one, with `saferoute import osm FILE --city %s`.', core.shell_word(c.name))
     from core.cities as c
     where c.imported_at < now() - (select core.threshold('map_yellow_days')::float8 * interval '1 day')
     union all
@@ -34,10 +41,7 @@ begin
                 c.name, to_char(d.until at time zone c.time_zone - interval '1 s', 'YYYY-MM-DD')
             )
         end,
-        format(
-            'Run `saferoute import crime FILE --city %s`.',
-            '''' || replace(c.name, '''', '''\''''') || ''''  -- quoted for a shell
-        )
+        format('Run `saferoute import crime FILE --city %s`.', core.shell_word(c.name))
     from core.cities as c
     cross join lateral upper(core.city_data_period(c.city_id)) as d (until)
     cross join lateral core.crime_data_age(c.city_id, d.until) as a (age)

@@ -10,7 +10,13 @@ begin
             '%s (%s): %s of %s for a period of %s are spent.',
             initcap(b.kind), b.subject, round(b.spent, 2), b.budget, b.period
         ),
-        'Raise the budget, or wait for the next period.'
+        'Wait for the next period, or raise the budget with ' || case b.kind
+            when 'models' then format('`saferoute ai budget %s --%s AMOUNT`.', core.shell_word(b.subject), b.period)
+            else format(
+                '`update core.message_limits set amount = AMOUNT where channel = %L and scope = ''spend'' '
+                'and amount = %s`.', b.subject, b.budget
+            )
+        end
     from core.budgets() as b
     where b.budget > 0 and 100 * b.spent >= core.threshold('budget_yellow_percent') * b.budget
     union all

@@ -43,12 +43,12 @@ faults (place, fault, says, remedy, actions) as (
     (
         12, 'other_database', '%s belongs to another database.',
         'If PostgreSQL was just upgraded, run `saferoute backup`. Otherwise send this server''s backups to an empty '
-        'path.', '{blocked}'
+        'place, with `saferoute stack up --backup-to PLACE`.', '{blocked}'
     ),
     (
         13, 'shared',
         '%s is also used by a server that was restored from it, so a restore may bring back that server''s data.',
-        'Give each server a path of its own.', '{blocked}'
+        'Send this server''s backups to an empty place, with `saferoute stack up --backup-to PLACE`.', '{blocked}'
     ),
     -- A repository that was never prepared may be the empty folder below a lost mount.
     (
@@ -59,7 +59,8 @@ faults (place, fault, says, remedy, actions) as (
     (16, 'all_damaged', 'Every backup is damaged or deleted.', 'Run `saferoute backup`.', '{backup}'),
     (
         17, 'damaged_pages', 'The newest backup contains damaged pages.',
-        'Look for checksum errors in PostgreSQL''s log, and check the database''s disk.', '{futile}'
+        'Check the database''s disk. If an older backup is whole, `saferoute restore --to latest` rebuilds the pages '
+        'from it, but interrupts the service. Then run `saferoute backup --full`.', '{futile}'
     ),
     (18, 'gap', '%s.', 'Run `saferoute backup`.', '{backup}'),
     (
@@ -146,7 +147,8 @@ findings as (
                     r.place, round(r.free_bytes / 1e6, 1), round(r.full_bytes / 1e6, 1),
                     case when r.free_bytes < r.full_bytes then 'will not fit' else 'fits, but leaves little room' end
                 ),
-                'Make room, or lower SAFEROUTE_BACKUP_DAYS.', '{}'
+                'Make room, lower SAFEROUTE_BACKUP_DAYS, or move to a larger disk with '
+                '`saferoute stack up --backup-to PLACE`.', '{}'
             ),
             (
                 35, r.mirrored_at < r.read_at - core.threshold_time('backup_mirror_red_s'), 'red',
@@ -154,7 +156,8 @@ findings as (
                     to_char(r.mirrored_at at time zone 'UTC', '"is from" YYYY-MM-DD HH24:MI "UTC."'),
                     'has not been made.'
                 ),
-                'See logs/mirror.log.', '{}'
+                '`saferoute stack logs mirror` says why. The copy is tried every minute. If that machine is gone, run '
+                '`saferoute stack up --backup-to PLACE`.', '{}'
             ),
             (
                 40, r.looked_at < now() - core.threshold_time('backup_examination_unknown_s'),
@@ -167,7 +170,8 @@ findings as (
             (
                 41, not r.is_archiving_failing and r.waiting_wal_files >= core.threshold('backup_wal_yellow_files'),
                 'yellow', format('%s WAL files are not backed up yet.', r.waiting_wal_files),
-                'Check the backup destination.', '{}'
+                'The backup destination is slow, or does not answer. Mend that, and run `saferoute backup health`.',
+                '{}'
             ),
             (
                 42, r.ended_at is null and r.faults = '{}', 'yellow', 'No backup is recorded yet.',
