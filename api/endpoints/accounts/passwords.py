@@ -102,7 +102,8 @@ def _is_common(password: str) -> bool:
         return period <= _LONGEST_JUDGED and _is_common(password[:period])
     from zxcvbn import zxcvbn  # Its lists take 15 MB, which the lane for alarms never needs.
 
-    score: int = zxcvbn(password, user_inputs=["saferoute"])["score"]
+    # zxcvbn takes a line break after digits for part of a date, and then raises ValueError.
+    score: int = zxcvbn(password.replace("\n", " "), user_inputs=["saferoute"])["score"]
     return score < _LEAST_SCORE
 
 

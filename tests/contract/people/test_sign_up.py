@@ -40,6 +40,14 @@ def test_a_person_signs_up_starts_a_journey_and_signs_out(person: Person) -> Non
     assert row == ("pt-PT", person.phone, True)
 
 
+def test_a_line_break_in_a_password_is_a_character_like_any_other(person: Person) -> None:
+    password = "blue door 19901205\n"
+    answer = person.post("sign-up", phone=person.phone, code=person.code(), password=password)
+    assert answer.is_success, answer.text
+    assert person.sign_in(password).is_success
+    assert_error(person.sign_in(password.strip()), 401, "SR040")
+
+
 def test_different_spellings_of_a_phone_number_or_email_reach_one_account(person: Person) -> None:
     person.sign_up()
     spaced = f"{person.phone[:4]} {person.phone[4:7]}-{person.phone[7:]}"

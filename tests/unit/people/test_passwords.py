@@ -93,6 +93,8 @@ async def test_hashing_is_refused_when_its_queue_is_full(
         *(("Password123!", False), ("P@ssw0rd2024", False), ("1qaz2wsx3edc", False)),
         *(("saferoute123", False), ("basketball", False), ("y" * 200, False)),
         ("aaaaaaaaaaaa", False),
+        *(("blue door 19901205\n", True), ("1234567890\n", False), ("\n" * 12, False)),
+        ("\n51205\n19A$2" * 3, True),
         *(("password" * 4, False), ("1234567890" * 7, False), ("ab" * 128, False)),
     ],
 )
