@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import time
 
 from playwright.async_api import expect
 
@@ -181,6 +182,33 @@ async def test_a_tap_only_says_what_to_do_and_a_key_raises_it(town: Town, phone:
     assert await phone.page.evaluate("hint") == "Hold it down"
     await expect(phone.page.locator("#alert-bar")).to_be_hidden()
     await button.press("Enter")
+    await expect_calls(town, phone, True)
+
+
+async def test_sliding_off_cancels_it_and_trembling_does_not(town: Town, phone: Phone) -> None:
+    page, button = phone.page, phone.page.locator("#silent-sos")
+    settle_in(town, phone.walker)
+    await page.clock.install()
+    await phone.sign_in()
+    await expect(phone.button("Sign out")).to_be_visible()
+    await page.clock.pause_at(time.time() + 60)
+    box, screen = await button.bounding_box(), await page.context.new_cdp_session(page)
+
+    async def touch(*heights: float) -> None:
+        """Move a finger through these heights above the button's edge, rest, and lift it."""
+        for step, height in enumerate(heights):
+            finger = {"x": box["x"] + 20, "y": box["y"] - height, "radiusX": 9, "radiusY": 9}
+            event = {"type": "touchMove" if step else "touchStart", "touchPoints": [finger]}
+            await screen.send("Input.dispatchTouchEvent", event)
+        await page.clock.run_for(1000)
+        await screen.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+
+    for heights in ((-20, 250), (-20, 250, -20)):
+        await touch(*heights)
+        await expect(button).to_have_text("Hold it down")
+        await page.clock.run_for(4000)
+    await touch(-20, 10, -30, 10)
+    await page.clock.resume()
     await expect_calls(town, phone, True)
 
 
