@@ -119,6 +119,7 @@ function showPlace(alert) {
   var isOld = at && since(at) > OLD_MS;
   var age = isStart ? words.only_start : isOld ? words.old : words.position_at;
   var accuracy = alert.accuracy_m ? " " + fill(words.accuracy, { distance: distance(alert.accuracy_m) }) : "";
+  var note = (!isOver && alert.walk_note) || "";
   var path = (alert.path || []).map(function (point) {
     return [point.lon, point.lat];
   });
@@ -128,8 +129,8 @@ function showPlace(alert) {
   element("age").className = isOld || isStart ? "doubtful" : "soft";
   put("accuracy", isKnown ? accuracy : "");
   put("battery", !isOver && typeof alert.battery_pct === "number" ? fill(words.battery, { n: Math.round(alert.battery_pct) }) : "");
-  put("note-title", alert.walk_note ? fill(words.note, { name: alert.from_name }) : "");
-  put("note", alert.walk_note || "");
+  put("note-title", note && fill(words.note, { name: alert.from_name }));
+  put("note", note);
   showPosition(isKnown ? alert : null, path.concat([[alert.lon, alert.lat]]), isStart);
   element("position").hidden = !alert.place; // Without a name, the place itself shows the coordinates.
   element("facts").hidden = isOver;
@@ -289,6 +290,12 @@ function showGone() {
   offer([]);
 }
 
+function scrollDownTo(id) {
+  if (element(id).getBoundingClientRect().bottom > window.innerHeight) {
+    element(id).scrollIntoView(false);
+  }
+}
+
 function findCommonNumber() {
   send("GET", "rpc/cities", {}, null, function (status, cities) {
     var number = status === 200 && cities.length ? cities[0].emergency_number : null;
@@ -343,7 +350,8 @@ function ask(name, isByItself) {
       speak(answer.language);
       show(answer);
       if (name === "resolve_by_link" || name === "resume_by_link") {
-        window.scrollTo(0, 0); // The outcome is at the top of the page.
+        window.scrollTo(0, 0);
+        scrollDownTo("outcome");
       }
     } else if (answer.code === "SR092" && name !== "alert_by_link") {
       ask("alert_by_link");
@@ -384,9 +392,7 @@ element("safe").onclick = function () {
   isConfirming = true;
   showButtons(known);
   element("question").focus();
-  if (element("safe_yes").getBoundingClientRect().bottom > window.innerHeight) {
-    element("safe_yes").scrollIntoView(false);
-  }
+  scrollDownTo("safe_yes");
 };
 element("safe_no").onclick = function () {
   isConfirming = false;

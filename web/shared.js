@@ -149,6 +149,18 @@ function directionsTo(coordinates) {
   return "https://www.openstreetmap.org/directions?route=;" + coordinates;
 }
 
+// Whether a map is likely to come, and has no room yet. Once its script runs, that shows or hides it.
+var isMapExpected = "WebGL2RenderingContext" in window && "noModule" in document.createElement("script");
+
+// Gives up the map's room if its script cannot be loaded.
+function forgetMap(event) {
+  if (event.target.type === "module") {
+    isMapExpected = false;
+    element("streets").hidden = true;
+  }
+}
+addEventListener("error", forgetMap, true);
+
 // Shows the coordinates with their links, and passes them to the map (console/map/watch-map.js). `at` may be null.
 // If `isLeft` is true, the walker has left that place, so nobody is given directions to it.
 function showPosition(at, path, isLeft) {
@@ -158,6 +170,11 @@ function showPosition(at, path, isLeft) {
   put("position", at ? lat + ", " + lon : "");
   link("map", at ? words.map : "", MAP.replace("LAT", lat).replace("LON", lon));
   link("directions", at && !isLeft ? words.directions : "", directionsTo(lat + "," + lon));
+  if (at && isMapExpected) {
+    // Make room for the map before its script has loaded, or the buttons below it would move.
+    element("streets").hidden = false;
+    isMapExpected = false;
+  }
   if (element("streets").getAttribute("data-walker") !== drawn) {
     element("streets").setAttribute("data-walker", drawn);
   }
