@@ -66,7 +66,7 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     },
     "analyze_route": {"route": _ROUTE},
     "check_in_by_link": {"answer": one_of("ok", "home", "more_time", "help")},
-    "decide_incidents": {"state": one_of("accepted", "refused")},
+    "decide_incidents": {"state": one_of("accepted", "refused", "waiting")},
     "extend_watch": {"expected_at": nullable(TIME)},
     "help_nearby": _NEEDS,
     "my_alerts": _PAGE,

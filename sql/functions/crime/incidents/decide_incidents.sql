@@ -1,5 +1,6 @@
 create or replace function ops.decide_incidents(
-    p_report_ids uuid[], p_state text, p_reason text default null, p_by text default null
+    p_report_ids uuid[], p_state text, p_reason text default null, p_by text default null,
+    p_decisions_seen integer[] default null
 ) returns table (report_id uuid, kind text, was text, state text)
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
@@ -22,6 +23,9 @@ begin
     limit 1;
     if found then
         perform core.fail('SR163', v_unknown::text);
+    end if;
+    if p_decisions_seen is not null then
+        perform core.require_decisions_seen(p_report_ids, p_decisions_seen, p_state, v_reason);
     end if;
     return query
     with old as (
@@ -48,6 +52,6 @@ begin
 end
 $$;
 
-comment on function ops.decide_incidents(uuid[], text, text, text) is
-'Accepts or refuses users'' incident reports, or resets them to waiting. Either all are changed or none. A refusal needs p_reason, which the reporter can read. Each decision is logged with its reason, its time and p_by (default: the session user). Returns the reports that changed, and queues a risk refresh.';
-grant execute on function ops.decide_incidents(uuid[], text, text, text) to operator, saferoute_api;
+comment on function ops.decide_incidents(uuid[], text, text, text, integer[]) is
+'Accepts or refuses users'' incident reports, or resets them to waiting. Either all are changed or none. A refusal needs p_reason, which the reporter can read. Each decision is logged with its reason, its time and p_by (default: the session user). With p_decisions_seen, it overrules no other decisions than those: see core.require_decisions_seen. Returns the reports that changed, and queues a risk refresh.';
+grant execute on function ops.decide_incidents(uuid[], text, text, text, integer[]) to operator, saferoute_api;

@@ -106,7 +106,8 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR151', 409, 'This report id belongs to another incident.', 'Make a new UUID for each incident.'),
 ('SR152', 422, 'Only incidents of the last 30 days can be reported.', 'Check the date and time of the incident.'),
 ('SR153', 429, 'You have reached the limit of 10 incidents a day.', 'Report the next one tomorrow.'),
-('SR154', 404, 'You have no such incident report.', 'Check the report id. my_incident_reports lists yours.')
+('SR154', 404, 'You have no such incident report.', 'Check the report id. my_incident_reports lists yours.'),
+('SR155', 409, 'Another moderator has decided on this report.', 'Read the report again with incidents_to_moderate.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;
 

@@ -1,5 +1,5 @@
 -- Moderation of people's incident reports: what moderators see, and the effect of their decisions.
-select plan(26);
+select plan(31);
 
 select tests.add_streets();
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language, created_at)
@@ -98,6 +98,25 @@ select results_eq(
 select is(pg_temp.decide('{1}', 'waiting'), 1::bigint, 'a decision can be undone');
 select is(pg_temp.mine(1) ->> 'state', 'waiting', 'after a decision is undone, the reporter sees the report as waiting again');
 reset role;
+
+-- Report 1 is waiting again after three decisions, and report 2 has had none.
+create function pg_temp.decide_seen(p_n integer[], p_state text, p_seen integer[]) returns bigint language sql as $$
+select count(*) from ops.decide_incidents(
+    array(select pg_temp.report(u) from unnest(p_n) as u), p_state, 'Thank you.', 'lee', p_seen)
+$$;
+select throws_ok(
+    $$select pg_temp.decide_seen('{2,1}', 'accepted', '{0,0}')$$, 'SR155', null,
+    'decisions that a moderator has not seen stop his own, even if the state is the same again'
+);
+select throws_ok(
+    $$select pg_temp.decide_seen('{2,1}', 'accepted', '{0}')$$, 'SR018', null, 'each report needs its count'
+);
+select throws_ok(
+    $$select pg_temp.decide_seen('{2,1}', 'accepted', '{0,null}')$$, 'SR018', null, 'null is no count'
+);
+select is(pg_temp.decide_seen('{2,1}', 'accepted', '{0,3}'), 2::bigint, 'he decides once he has seen them all');
+select is(pg_temp.decide_seen('{2,1}', 'accepted', '{0,3}'), 0::bigint, 'his retry is no conflict');
+select pg_temp.decide('{1,2}', 'waiting');
 
 -- The reporter's data is exported and then erased.
 set local role saferoute_owner;
