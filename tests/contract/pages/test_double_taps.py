@@ -220,6 +220,7 @@ async def test_signing_in_and_the_account(town: Town, phone: Phone, hand: ShakyH
         await hand.tap("Sign in", opener, until="#sign-in-go:text('Send')")
         await hand.fill(address=mailbox)
         await hand.tap("Send me a code", until="#code")
+        await hand.tap("Send the code again", until="#sign-in-resent")
         await hand.fill(code=town.one(LAST, "code", mailbox, purpose), password=password)
         await hand.tap(submit, until="#signed-in-as")
         if purpose == "reset_password":
@@ -334,6 +335,7 @@ async def test_the_offer_of_a_safety_check(town: Town, phone: Phone, hand: Shaky
     await hand.tap("Sign in", "Forgot your password?", until="#sign-in-go:text('Send')")
     await hand.fill(address=mailbox)
     await hand.tap("Send me a code", until="#code")
+    await hand.tap("Send the code again", until="#sign-in-resent")
     await hand.fill(code=town.one(LAST, "code", mailbox, "reset_password"), password=HERS)
     await hand.tap("New password", until="#signed-in-as")
     await double_tap_across_pages(phone.button("Safety check"), until="#check")

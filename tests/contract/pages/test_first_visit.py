@@ -8,7 +8,7 @@ from tests.contract.pages.taps import (
     tap_twice,
 )
 from tests.support.console import Phone, is_in_reach
-from tests.support.served_town import Town, sign_up, somebody_agrees
+from tests.support.served_town import PASSWORD, Town, sign_up, somebody_agrees
 
 LISBON = (-9.139, 38.722)
 
@@ -118,3 +118,22 @@ async def test_a_visitor_keeps_her_route(town: Town, phone: Phone, city_first: b
     await page.get_by_role("dialog").get_by_role("button", name="Start", exact=True).click()
     await expect(page.locator("#watch-times")).to_be_visible()
     assert len(await page.evaluate("view")) > 1, "the map shows the route, not an empty Lisbon"
+
+
+async def test_a_code_that_does_not_come_is_sent_again(town: Town, phone: Phone) -> None:
+    page, mailbox = phone.page, f"{phone.walker.person}@mail.example"
+    await page.goto(f"{phone.url}/contacts")
+    await page.locator("#account").click()
+    await phone.button("New account").click()
+    await expect(phone.button("Send the code again")).to_be_hidden()
+    await page.locator("#address").fill(f"mistyped-{mailbox}")
+    await phone.button("Send me a code").click()
+    await page.get_by_label("New password").fill(PASSWORD)
+    await page.locator("#address").fill(mailbox)
+    await phone.button("Send the code again").click()
+    await expect(page.get_by_text("We have sent a new code")).to_be_visible()
+    await phone.check("code-again")
+    sent = "select parameters ->> 'code' from core.outbound_messages where address = %s"
+    await page.get_by_label("Code from the message").fill(town.one(sent, mailbox))
+    await phone.button("New account").click()
+    await expect(page.locator("#account")).to_have_text("Sign out")

@@ -26,7 +26,8 @@ function draw() {
   say(byId("sign-in-title"), t(form));
   say(byId("sign-in-trouble"), "");
   byId("sign-up-consent").hidden = form !== "sign_up" || isCodeSent;
-  byId("code-field").hidden = !isCodeSent;
+  say(byId("sign-in-resent"), "");
+  byId("code-field").hidden = byId("sign-in-again").hidden = !isCodeSent;
   byId("password-field").hidden = !needsPassword;
   byId("password").autocomplete = form === "sign_in" ? "current-password" : "new-password";
   byId("password-label").textContent = t(form === "sign_in" ? "password" : "new_password");
@@ -35,28 +36,45 @@ function draw() {
   byId("sign-in-forgot").hidden = form !== "sign_in";
 }
 
+// Send a code to the address that the field has now, because she may have corrected it.
+async function sendCode() {
+  const recipient = await address();
+  if ((await askCode(recipient, form, language)).has_provider === false) {
+    say(byId("sign-in-trouble"), t(recipient.email ? "no_provider_email" : "no_provider_sms"));
+    return;
+  }
+  const isRepeat = isCodeSent;
+  isCodeSent = true;
+  draw();
+  say(byId("sign-in-resent"), isRepeat ? t("code_sent_again") : "");
+  byId("code").value = "";
+  byId("code").focus();
+}
+
 async function go() {
   const password = byId("password").value;
   const code = byId("code").value.trim();
   if (form === "sign_in") {
     await signIn(await address(), password);
   } else if (!isCodeSent) {
-    const recipient = await address();
-    if ((await askCode(recipient, form, language)).has_provider === false) {
-      say(byId("sign-in-trouble"), t(recipient.email ? "no_provider_email" : "no_provider_sms"));
-      return false;
-    }
-    isCodeSent = true;
-    draw();
-    byId("code").focus();
-    return false;
+    await sendCode();
+    return;
   } else if (form === "sign_up") {
     await signUp(await address(), code, password, language);
   } else {
     await resetPassword(await address(), code, password);
     await signIn(await address(), password);
   }
-  return true;
+  dialog.close("done");
+}
+
+// Do the work of a button, which is disabled meanwhile, and show why it failed.
+async function attempt(button, work) {
+  button.disabled = true;
+  say(byId("sign-in-trouble"), "");
+  say(byId("sign-in-resent"), "");
+  await work().catch((error) => say(byId("sign-in-trouble"), reason(error)));
+  button.disabled = false;
 }
 
 async function offerSafetyCheck() {
@@ -88,17 +106,8 @@ showCallingCode(byId("address"));
 byId("sign-in-other").onclick = () => show(form === "sign_in" ? "sign_up" : "sign_in");
 byId("sign-in-forgot").onclick = () => show("reset_password");
 byId("sign-in-close").onclick = () => dialog.close("");
-dialog.querySelector("form").onsubmit = async (event) => {
+byId("sign-in-again").onclick = () => attempt(byId("sign-in-again"), sendCode);
+dialog.querySelector("form").onsubmit = (event) => {
   event.preventDefault();
-  const button = byId("sign-in-go");
-  button.disabled = true;
-  say(byId("sign-in-trouble"), "");
-  try {
-    if (await go()) {
-      dialog.close("done");
-    }
-  } catch (error) {
-    say(byId("sign-in-trouble"), reason(error));
-  }
-  button.disabled = false;
+  attempt(byId("sign-in-go"), go);
 };

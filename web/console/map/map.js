@@ -85,6 +85,7 @@ class WalkMap {
   #data = { walks: EMPTY, way: EMPTY };
   #markers = new Map();
   #labels = [];
+  #markerLists = new Map();
 
   constructor(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, isPlain, sources }) {
     const [streets, risk, incidents, base, local, own] = sources;
@@ -214,6 +215,23 @@ class WalkMap {
     this.#set("way", line.length < 2 ? [] : [{ type: "Feature", properties: {}, geometry: { type: "LineString", coordinates: line } }]);
   }
 
+  #addMarker(kind, at) {
+    const element = document.createElement("div");
+    element.className = `mark mark-${kind}`;
+    element.setAttribute("aria-hidden", "true"); // the list says where it is
+    const marker = new this.#gl.Marker({ element, anchor: kind === "to" ? "bottom" : "center" });
+    marker.setLngLat([at.lon, at.lat]).addTo(this.#map);
+    element.removeAttribute("aria-label");
+    element.removeAttribute("role");
+    return marker;
+  }
+
+  // Replace the marks of this kind (report) with one at each of these places.
+  markAll(kind, places) {
+    this.#markerLists.get(kind)?.forEach((marker) => marker.remove());
+    this.#markerLists.set(kind, places.map((at) => this.#addMarker(kind, at)));
+  }
+
   // A mark of this kind (from, to, here), or none if `at` is null.
   mark(kind, at) {
     let marker = this.#markers.get(kind);
@@ -223,13 +241,7 @@ class WalkMap {
       return;
     }
     if (!marker) {
-      const element = document.createElement("div");
-      element.className = `mark mark-${kind}`;
-      element.setAttribute("aria-hidden", "true"); // the list says where it is
-      marker = new this.#gl.Marker({ element, anchor: kind === "to" ? "bottom" : "center" });
-      marker.setLngLat([at.lon, at.lat]).addTo(this.#map);
-      element.removeAttribute("aria-label");
-      element.removeAttribute("role");
+      marker = this.#addMarker(kind, at);
       this.#markers.set(kind, marker);
     }
     marker.setLngLat([at.lon, at.lat]);

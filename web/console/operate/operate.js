@@ -3,7 +3,7 @@
 import { activityTiles } from "./activity.js";
 import { SafeRouteError } from "../shared/client.js";
 import { byId, make, say } from "../shared/dom.js";
-import { asOperator, enter, isOperator, isRefusal, leave, manual, redisNodes } from "./operator.js";
+import { asOperator, enter, isOperator, isRefusal, leave, manual, redisNodes, whyRefused } from "./operator.js";
 import { partitionMap } from "./partitions.js";
 import { postgresPicture, redisPicture, silentPrimaryPicture } from "./servers.js";
 import { ago, clock, number } from "../shared/words.js";
@@ -194,7 +194,7 @@ function refused(error) {
   }
   if (isRefusal(error)) {
     leave();
-    return show(error.status === 403 ? "This token is not an operator's." : "This token is not valid, or too old.");
+    return show(whyRefused(error));
   }
   say(byId("trouble"), `The figures below may be out of date. ${error.message}`);
   return null;
@@ -232,7 +232,7 @@ async function open(token) {
 
 byId("enter").onsubmit = (event) => {
   event.preventDefault();
-  open(byId("token").value.trim().replace(/^Bearer\s+/i, ""));
+  open(byId("token").value);
 };
 byId("forget").onclick = () => {
   leave();

@@ -9,10 +9,12 @@ export const isOperator = () => sessionStorage.getItem(KEY) !== null;
 export const leave = () => sessionStorage.removeItem(KEY);
 
 export const isRefusal = ({ status }) => status === 401 || status === 403;
+export const whyRefused = ({ status }) => (status === 403 ? "This token is not an operator's." : "This token is not valid, or too old.");
 
 // Sign in by storing the token. If the server does not accept it as an operator's token, throw a SafeRouteError and store nothing.
 // Other failures let the operator in, because the page must be able to show that the primary is down.
-export async function enter(token) {
+export async function enter(pasted) {
+  const token = pasted.trim().replace(/^Bearer\s+/i, "");
   await asOperator("operator_concerns", {}, token).catch((error) => {
     if (isRefusal(error)) {
       throw error;

@@ -11,6 +11,8 @@ import { PlaceField, whereAmI } from "../plan/places.js";
 import { clock, t } from "../shared/words.js";
 
 let map = null;
+// The id stays until the server has answered for it, so that pressing Send again after a lost response files no second report.
+let reportId = crypto.randomUUID();
 begin();
 const city = await currentCity();
 const near = () => city && centreOf(city);
@@ -23,18 +25,38 @@ function showPlace(at) {
   }
 }
 
+function showOnMap(at) {
+  map?.show([[at.lon, at.lat]]);
+  byId("map").scrollIntoView({ block: "nearest" });
+}
+
 // What the field of a time shows: the clock of this device, without a zone.
 const local = (moment) => new Date(moment - new Date(moment).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
 
-async function showMine() {
-  const reports = await rpc("my_incident_reports");
-  byId("mine").hidden = !reports.length;
-  const takeBack = (report_id) => rpc("withdraw_incident_report", { report_id }).then(showMine, (error) => say(byId("trouble"), reason(error)));
-  byId("reports").replaceChildren(...reports.map(({ report_id, kind, state, reason: answer, occurred_at: at, note }) =>
-    make("li", {}, make("div", { class: "who" },
+const isMarked = ({ state }) => state === "waiting" || state === "accepted";
+const showTrouble = (error) => say(byId("trouble"), reason(error));
+
+function row(report) {
+  const { report_id, kind, state, reason: answer, occurred_at: at, note } = report;
+  const takeBack = () => rpc("withdraw_incident_report", { report_id }).then(showMine).catch(showTrouble);
+  return make("li", {},
+    make("div", { class: "who" },
       make("strong", {}, t(`kind_${kind}`)), make("span", { class: "soft" }, clock(at)), make("span", { class: `tag ${state}` }, t(`state_${state}`)),
       note ? make("q", {}, note) : null, answer ? make("span", { class: "why" }, t("answer", { text: answer })) : null),
-      state === "withdrawn" ? null : make("button", { type: "button", class: "quiet", onclick: () => takeBack(report_id) }, t("take_back")))));
+    make("div", { class: "row" },
+      state === "withdrawn" ? null : make("button", { type: "button", class: "quiet", onclick: takeBack }, t("take_back")),
+      isMarked(report) ? make("button", { type: "button", class: "quiet on-map", onclick: () => showOnMap(report) }, t("show_on_map")) : null));
+}
+
+// The map's tiles leave out people's reports to protect their authors, so her own are marked here.
+function drawMine(reports) {
+  byId("mine").hidden = !reports.length;
+  byId("reports").replaceChildren(...reports.map(row));
+  opening.then((opened) => opened?.markAll("report", reports.filter(isMarked)));
+}
+
+async function showMine() {
+  drawMine(await rpc("my_incident_reports"));
 }
 
 async function tell() {
@@ -47,8 +69,19 @@ async function tell() {
     return;
   }
   const { lon, lat } = place.place;
-  const occurred_at = new Date(byId("at").value || now()).toISOString();
-  await rpc("report_incident", { report_id: crypto.randomUUID(), kind, lon, lat, occurred_at, note: byId("note").value });
+  byId("at").value ||= local(now());
+  const occurred_at = new Date(byId("at").value).toISOString();
+  try {
+    await rpc("report_incident", { report_id: reportId, kind, lon, lat, occurred_at, note: byId("note").value });
+  } catch (error) {
+    // An earlier press has arrived after all, and she has changed the form since.
+    if (error.code === "SR151") {
+      await showMine();
+      reportId = crypto.randomUUID();
+    }
+    throw error;
+  }
+  reportId = crypto.randomUUID();
   byId("incident").reset();
   byId("at").value = local(now());
   place.set(null);
@@ -61,7 +94,7 @@ byId("incident").onsubmit = async (event) => {
   byId("send").disabled = true;
   say(byId("trouble"), "");
   say(byId("thanks"), "");
-  await tell().catch((error) => say(byId("trouble"), reason(error)));
+  await tell().catch(showTrouble);
   byId("send").disabled = false;
 };
 byId("place-here").onclick = async () => {
@@ -73,10 +106,19 @@ byId("place-here").onclick = async () => {
   }
 };
 
-beginModerating(() => map);
+beginModerating((at) => {
+  map?.mark("to", at);
+  showOnMap(at);
+});
 byId("at").value = local(now());
-onPerson((person) => (person ? showMine().catch((error) => say(byId("trouble"), reason(error))) : (byId("mine").hidden = true)));
-map = await openMap(byId("map"), { label: t("map_label"), city: city?.name, bounds: city?.bounds, centre: city?.centre, onclick: (at) => place.setPoint(at) }).catch(() => null);
+const opening = openMap(byId("map"), { label: t("map_label"), city: city?.name, bounds: city?.bounds, centre: city?.centre, onclick: (at) => place.setPoint(at) }).catch(() => null);
+onPerson((person) => {
+  drawMine([]);
+  if (person) {
+    showMine().catch(showTrouble);
+  }
+});
+map = await opening;
 document.body.classList.toggle("has-map", map !== null);
 say(byId("no-map"), map ? "" : t("no_map"));
 showPlace(place.place);
