@@ -12,6 +12,7 @@ from psycopg.types.json import Jsonb
 
 from common.redis import readings as redis_readings
 from common.settings import Settings
+from common.system import listeners
 from common.system.findings import Finding, reading
 from worker.runtime import database
 from worker.runtime.command import saferoute
@@ -24,7 +25,7 @@ _FAILED = "`saferoute check` gave the scheduler no result. Run it on that machin
 
 
 def start(values: Settings) -> None:
-    """Read Redis often, and run `saferoute check` when the database asks, in background threads."""
+    """Read the servers often, and run `saferoute check` when the database asks, in threads."""
     threading.Thread(target=_report, args=[values], name="readings", daemon=True).start()
 
 
@@ -32,7 +33,7 @@ def _report(values: Settings) -> NoReturn:
     begun, checking = time.monotonic(), threading.Thread()
     while True:
         looked = time.monotonic()
-        is_check_due = _note(_redis(values))
+        is_check_due = _note(_redis(values), _databases(values))
         if is_check_due and looked - begun >= _FIRST_CHECK_S and not checking.is_alive():
             checking = threading.Thread(target=_check, name="check", daemon=True)
             checking.start()
@@ -47,6 +48,10 @@ def _redis(values: Settings) -> dict[str, Any]:
     return reading(redis_readings.PROBE, found, redis_readings.EVERY_S)
 
 
+def _databases(values: Settings) -> dict[str, Any]:
+    return reading(listeners.PROBE, listeners.read(values), redis_readings.EVERY_S)
+
+
 def _check() -> None:
     try:
         done = saferoute("check", "--scheduled", timeout_s=_CHECK_S, ends_with_us=True)
@@ -58,9 +63,9 @@ def _check() -> None:
     _note(reading("check", [Finding("check", "problem", _FAILED)] if has_failed else []))
 
 
-def _note(one: dict[str, Any]) -> bool:
-    """Report a reading, and return whether a check is due. A lost reading shows as unknown."""
+def _note(*readings: dict[str, Any]) -> bool:
+    """Report readings, and return whether a check is due. A lost reading shows as unknown."""
     try:
-        return bool(database.call("note_readings", socket.gethostname(), Jsonb([one])))
+        return bool(database.call("note_readings", socket.gethostname(), Jsonb(readings)))
     except psycopg.Error:
         return False
