@@ -1,16 +1,20 @@
-"""Draw a forecast as PNG charts, with an HTML page that shows them."""
+"""Draw a forecast as PNG charts, with an HTML page that shows them and the main figures."""
 
 from collections.abc import Sequence
 from dataclasses import replace
-from html import escape
 from pathlib import Path
 
 import numpy as np
+from jinja2 import Environment, StrictUndefined
 
 from ops.plan.model import Model, forecast
+from ops.plan.shown import number
 from ops.plan.wishes import Wish
 from ops.shared import optional
 
+_PAGE = Path(__file__).with_name("charts.html")
+_INCHES, _DPI = (4.6, 3.2), 200
+"""The size of a chart. The labels of a wider one would be unreadable on a phone."""
 _DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
 _DRIVERS = {
     "machines": "machines_cost",
@@ -34,7 +38,7 @@ def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
     users = list(model.tiers.values())
     pictures = {}
 
-    figure, axes = pyplot.subplots(figsize=(9, 3.6))
+    figure, axes = pyplot.subplots(figsize=_INCHES)
     scenario = wish.scenario_of(model)
     usual = forecast(
         model, wish.users(model), replace(scenario, factors={}), wish.provider, wish.given
@@ -55,9 +59,9 @@ def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
         f"{wish.scenario} (red): the line and the point are the median, and the dotted lines "
         "and the bar span p10 to p90."
     )
-    figure.savefig(folder / "load.png", dpi=110, bbox_inches="tight")
+    figure.savefig(folder / "load.png", dpi=_DPI, bbox_inches="tight")
 
-    figure, axes = pyplot.subplots(figsize=(9, 3.6))
+    figure, axes = pyplot.subplots(figsize=_INCHES)
     bottom = np.zeros(len(tiers))
     for words, name in _DRIVERS.items():
         shares = np.array(
@@ -66,33 +70,25 @@ def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
         axes.bar(list(tiers), 100 * shares, bottom=bottom, label=words)
         bottom += 100 * shares
     axes.set(ylabel="% of the cost")
-    axes.legend(loc="center left", bbox_to_anchor=(1, 0.5))
+    axes.legend(loc="upper center", bbox_to_anchor=(0.5, -0.1), ncols=3, frameon=False)
     pictures["drivers.png"] = f"Shares of the cost for each tier, on {wish.provider}."
-    figure.savefig(folder / "drivers.png", dpi=110, bbox_inches="tight")
+    figure.savefig(folder / "drivers.png", dpi=_DPI, bbox_inches="tight")
 
-    figure, axes = pyplot.subplots(figsize=(9, 3.6))
+    figure, axes = pyplot.subplots(figsize=_INCHES)
     bands = [[each.share("cost_a_user", part) for each in tiers.values()] for part in (10, 50, 90)]
     axes.loglog(users, bands[1], "o-")
     axes.fill_between(users, bands[0], bands[2], alpha=0.3)
     axes.set(xlabel="users", ylabel="USD a user and month")
     axes.grid(alpha=0.3)
-    shapes = ", ".join(f"{name} {replace(wish, tier=name).shape_of(model).shape}" for name in tiers)
-    pictures["cost-a-user.png"] = f"Monthly cost per user, with p10 to p90. Shapes: {shapes}."
-    figure.savefig(folder / "cost-a-user.png", dpi=110, bbox_inches="tight")
+    pictures["cost-a-user.png"] = "Monthly cost per user, with p10 to p90."
+    figure.savefig(folder / "cost-a-user.png", dpi=_DPI, bbox_inches="tight")
     pyplot.close("all")
 
     page = folder / "index.html"
-    page.write_text(
-        "<!doctype html><html lang=en><meta charset=utf-8><title>Forecast</title>"
-        "<style>body{font:16px system-ui;max-width:60rem;margin:2rem auto;padding:0 1rem}"
-        "img{max-width:100%}</style><h1>Forecast</h1>"
-        + "".join(
-            f"<figure><img src={name} alt='{escape(words, quote=True)}'>"
-            f"<figcaption>{escape(words)}</figcaption></figure>"
-            for name, words in pictures.items()
-        )
-        + "".join(f"<p>{escape(note)}</p>" for note in notes)
-        + "</html>\n",
-        encoding="utf-8",
-    )
+    environment = Environment(autoescape=True, undefined=StrictUndefined)
+    environment.filters["number"] = number
+    shapes = {name: replace(wish, tier=name).shape_of(model).shape for name in tiers}
+    template = environment.from_string(_PAGE.read_text(encoding="utf-8"))
+    html = template.render(wish=wish, tiers=tiers, shapes=shapes, pictures=pictures, notes=notes)
+    page.write_text(html, encoding="utf-8")
     return page

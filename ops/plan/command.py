@@ -292,7 +292,7 @@ def draw(
     shape: OfShape = None,
     given: Settings = None,
 ) -> None:
-    """Draw the load over a week, the cost by category, and the cost per user."""
+    """Write a page with each tier's costs and machines, and charts of the load and the costs."""
     known = _model()
     wish = Wish("100k", scenario, provider, ranges(known, given or []), shape=shape)
     page = charts.draw(known, wish, folder, _warnings(known, provider))

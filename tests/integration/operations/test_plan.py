@@ -1,5 +1,6 @@
 """`saferoute plan` as an operator uses it."""
 
+import json
 from dataclasses import replace
 from pathlib import Path
 
@@ -9,7 +10,10 @@ import pytest
 
 from ops.plan import calibration, formulas, model, origin
 from ops.plan.model import Model, Range, likeliest
+from ops.plan.shown import number
 from ops.plan.wishes import Wish
+from tests.support.accessibility import assert_accessible
+from tests.support.chromium import chromium
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.plans import asked, priced_as_in, refusal, rows
 
@@ -221,4 +225,20 @@ def test_charts_writes_png_files_and_an_index_page(where: dict[str, str], tmp_pa
     page = (tmp_path / "charts" / "index.html").read_text()
     pictures = sorted(path.name for path in (tmp_path / "charts").glob("*.png"))
     assert pictures == ["cost-a-user.png", "drivers.png", "load.png"]
-    assert all(f"src={name}" in page for name in pictures)
+    assert all(f'src="{name}"' in page for name in pictures)
+
+
+async def test_the_charts_page_shows_costs_and_machines_on_a_phone(
+    where: dict[str, str], tmp_path: Path
+) -> None:
+    assert saferoute_here("plan", "charts", tmp_path, **where).returncode == 0
+    printed = json.loads(saferoute_here("plan", "cost", "--json", **where).stdout)["rows"]
+    medians = {row["quantity"]: number(row["p50"]) for row in printed}
+    async with chromium() as browser:
+        page = await browser.new_page(viewport={"width": 320, "height": 568}, is_mobile=True)
+        await page.goto((tmp_path / "index.html").as_uri())
+        assert await page.evaluate("document.documentElement.scrollWidth") == 320
+        costs, machines = await page.get_by_role("row", name="100k").all_inner_texts()
+        assert medians["total_cost"] in costs.split()
+        assert medians["database_cores"] in machines.split()
+        await assert_accessible(page)
