@@ -68,6 +68,20 @@ async def test_the_visitor_answers_an_alarm(
         assert owner.execute(newest).fetchone() == (cause, "resolved", True)
 
 
+async def test_sam_sees_that_he_has_closed_the_alarm(page: Page) -> None:
+    await choose(page, "Play a walk", "takes the safest way")
+    await choose(page, "presses SOS", "may need help")
+    await page.get_by_role("button", name="Answer as Sam").click()
+    his_page = page.frame_locator("iframe")
+    for button in ("#care", "#safe", "#safe_yes"):
+        await his_page.locator(button).press("Enter")
+    await expect(page.get_by_role("heading", level=1)).to_have_text("Robin is safe")
+    await expect(his_page.get_by_role("heading", level=1)).to_contain_text("is safe")
+    await choose(page, "Play a walk", "takes the safest way")
+    await expect(page.locator("iframe")).to_have_count(0)
+    await choose(page, "She arrives", "Robin is home")
+
+
 async def test_her_friend_hears_that_she_has_arrived(page: Page) -> None:
     await choose(page, "Play a walk", "takes the safest way")
     await choose(page, "She arrives", "Robin is home")

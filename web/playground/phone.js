@@ -4,6 +4,9 @@
 import { buttonById, byId, make } from "../console/shared/dom.js";
 import { ownLinks, showMessages } from "./messages.js";
 
+/** Sam's page stays open after the alarm, because it is his only confirmation if he has closed the alarm himself. */
+const STAGES_WITH_PAGE = ["alarm", "answered", "safe"];
+
 /** @param {string} link */
 const isAlarm = (link) => new URL(link).pathname === "/alert";
 
@@ -24,7 +27,7 @@ function open(link) {
 /** @param {{stage: string, walk: any, messages: import("./messages.js").Message[]}} state */
 export function showPhone({ stage, walk, messages }) {
   const link = messages.flatMap(ownLinks).find(isAlarm);
-  if (stage !== "alarm" && stage !== "answered") {
+  if (!STAGES_WITH_PAGE.includes(stage)) {
     open();
   }
   showMessages(byId("texts"), messages);
