@@ -9,6 +9,14 @@ from playwright.async_api import Page, Response, expect
 from tests.support.served_town import Town
 from tests.support.serving import bearer
 
+MAIN_CALLS = {
+    "route": "safe_routes",
+    "contact": "add_contact",
+    "journey": "start_journey",
+    "watch": "watch_journey",
+    "position": "record_points",
+    "sos": "raise_sos",
+}
 RECORD_BLOCKED = """
 window.blocked = [];
 addEventListener("securitypolicyviolation", (event) => blocked.push(event.blockedURI));
@@ -35,6 +43,21 @@ async def test_a_visitor_asks_for_a_walk_in_two_clicks(town: Town, page: Page) -
     # This town is not the demo city, in which test_examples.py tries the examples.
     await expect(page.get_by_role("dialog")).to_contain_text("SR01")
     assert [url for url in await page.evaluate("blocked") if "//" in url] == []
+
+
+async def test_a_search_has_the_main_call_among_its_first_two_results(
+    town: Town, page: Page
+) -> None:
+    await page.goto(f"{town.api.url}/docs")
+    await expect(page.locator("body")).to_contain_text("raise_sos")
+    await page.keyboard.press("Control+k")
+    results = page.get_by_role("option")
+    await results.first.wait_for()
+    first_two = results.first.or_(results.nth(1))
+    for word, name in MAIN_CALLS.items():
+        await page.keyboard.press("Control+a")
+        await page.keyboard.insert_text(word)
+        await expect(first_two.filter(has_text=f"/rpc/{name}")).to_have_count(1)
 
 
 async def test_a_token_is_checked_and_then_sent(town: Town, page: Page) -> None:
