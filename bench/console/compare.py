@@ -2,6 +2,7 @@
 
 import argparse
 import asyncio
+import os
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,6 +18,7 @@ from bench.report import Result, write_result
 from tests.support import named_town
 from tests.support.chromium import ONLY_2D, chromium
 from tests.support.console import SCREEN, STORE
+from tests.support.postgres import RUN_FOLDER
 from tests.support.released_server import CONTACT, Server
 from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import check_out
@@ -130,12 +132,13 @@ def main() -> None:
     parser.add_argument("--once", action="store_true", help="run one round, and save nothing")
     is_try = parser.parse_args().once
     interrupt_on_sigterm()
-    with (
-        temporary_folder() as folder,
-        serving(None, STORE, folder / "ours") as ours,
-        serving(COMMIT, ITS_STORE, folder / "theirs") as theirs,
-    ):
-        results = asyncio.run(compare(ours, theirs, 1 if is_try else ROUNDS))
+    with temporary_folder() as folder:
+        os.environ[RUN_FOLDER] = str(folder)  # The release is unpacked there.
+        with (
+            serving(COMMIT, ITS_STORE, folder / "theirs") as theirs,
+            serving(None, STORE, folder / "ours") as ours,
+        ):
+            results = asyncio.run(compare(ours, theirs, 1 if is_try else ROUNDS))
     write_result(Path(__file__).parent, f"The console against {RELEASE}", results, is_try)
 
 
