@@ -57,13 +57,18 @@ class Scene:
         await self.robin.end_everything()
 
     async def walk(self, page: Page) -> None:
-        """Show the planner with the routes to Robin's home."""
+        """Show the planner with the routes to Robin's home, and their labels on the map."""
         await page.context.grant_permissions(["geolocation"])
         start = {"longitude": self.trip["from_lon"], "latitude": self.trip["from_lat"]}
         await page.context.set_geolocation(start)  # type: ignore[arg-type]
         await self._signed_in(page, "walk")
         await page.get_by_role("button", name="Home", exact=True).click()
-        await page.get_by_role("radio").first.wait_for()
+        await page.locator(".route-label").first.wait_for()
+
+    async def directions(self, page: Page) -> None:
+        """Open the directions of the safest route."""
+        await self.walk(page)
+        await page.get_by_role("button", name="Directions").click()
 
     async def navigate(self, page: Page) -> None:
         """Start the walk, which shows the next turn, her heading and who would be alerted."""
@@ -190,6 +195,7 @@ async def _film(browser: Browser, file: Path) -> None:
 async def _take_all(scene: Scene, folder: Path | None) -> None:
     pages = (
         scene.walk,
+        scene.directions,
         scene.navigate,
         scene.sos,
         scene.watch,

@@ -78,6 +78,7 @@ async def test_start_shows_a_warning_that_only_the_route_for_now_has(
     await expect(phone.page.locator("#facts")).to_contain_text("Isolated for 290 m.")
     await expect(phone.page.get_by_text("This is the route for now")).to_be_visible()
     assert of_watch(town, phone, "count(*)") == 0
+    await phone.page.clock.set_system_time(datetime.now(UTC))  # The server's clock has not moved.
     await phone.tap("Start")
     await expect(phone.page.locator("#watch-state")).to_contain_text("we alert Mum.")
 
