@@ -28,6 +28,7 @@ async def test_a_visitor_is_offered_the_cities(town: Town, phone: Phone, positio
     await tap_twice(phone, "Set as Home", until="body:has(#save-home[hidden])")
     assert len(town.call("my_places", phone.walker)) == 1
 
+    await phone.tap("More")
     await phone.tap(TIMER)
     await phone.tap("Start")
     await expect(page.locator("#watch-times")).to_contain_text("in 20 min")
