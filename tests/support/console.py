@@ -5,7 +5,7 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from playwright.async_api import Locator, Page
+from playwright.async_api import Locator, Page, expect
 
 from tests.support.accessibility import assert_accessible
 from tests.support.walks import Walk
@@ -14,6 +14,14 @@ SCREEN = {"width": 390, "height": 750}
 WITHOUT_WEBGL = "HTMLCanvasElement.prototype.getContext = () => null"
 STORE = "/web/any/console/shared/store.js"
 KEEP_SESSION = f'async session => (await import("{STORE}")).write("session", session)'
+EVERYTHING_STORED = """() => new Promise((resolve) => {
+  indexedDB.open("saferoute").onsuccess = ({target}) => {
+    const reading = target.result.transaction(["kept", "outbox"]);
+    const found = ["kept", "outbox"].map((name) => reading.objectStore(name).getAll());
+    const all = () => [{...localStorage}, {...sessionStorage}, found.map(({result}) => result)];
+    reading.oncomplete = () => resolve(JSON.stringify(all()));
+  };
+})"""
 IS_IN_REACH = """async element => {
   while (element.closest("[data-settling]")) await new Promise(requestAnimationFrame);
   const box = element.getBoundingClientRect();
@@ -27,6 +35,15 @@ async def keep_session(page: Page, token: str, person: str) -> None:
     """Store a login session in the IndexedDB of the open page's site, as signing in does."""
     session = {"access": token, "person": person, "ends": (time.time() + 600) * 1000}
     await page.evaluate(KEEP_SESSION, session)
+
+
+async def sign_in_by_dialog(page: Page, address: str, password: str) -> None:
+    await expect(page.locator("#account")).to_have_text("Sign in")
+    await page.press("#account", "Enter")
+    await page.fill("#address", address)
+    await page.fill("#password", password)
+    await page.press("#password", "Enter")
+    await expect(page.locator("#account")).not_to_have_text("Sign in")
 
 
 async def is_in_reach(control: Locator) -> bool:

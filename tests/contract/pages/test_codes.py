@@ -15,7 +15,7 @@ from tests.contract.pages.steps import (
     set_out,
     wake,
 )
-from tests.support.console import Phone, keep_session
+from tests.support.console import EVERYTHING_STORED, Phone, keep_session
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.serving import bearer
 
@@ -24,14 +24,6 @@ STORE_SESSION = """async (session) => {
   const store = await import(document.querySelector("link[href$='/store.js']").href);
   await store.write("session", session);
 }"""
-STORED = """() => new Promise((resolve) => {
-  indexedDB.open("saferoute").onsuccess = ({target}) => {
-    const reading = target.result.transaction(["kept", "outbox"]);
-    const found = ["kept", "outbox"].map((name) => reading.objectStore(name).getAll());
-    const all = () => [{...localStorage}, found.map(({result}) => result)];
-    reading.oncomplete = () => resolve(JSON.stringify(all()));
-  };
-})"""
 
 
 async def enter(phone: Phone, code: str) -> None:
@@ -54,14 +46,14 @@ async def test_ending_a_walk_far_from_home_asks_for_the_code(
     await phone.check("code-1-wrong")
     assert of_watch(town, phone, "state") == "active"
     await enter(phone, code)
-    await expect(page.locator("#ended")).to_contain_text("You arrived at")
+    await expect(page.locator("#ended")).to_contain_text("Your walk ended at")
     assert alerts(town, phone) == hidden
     async with page.expect_request("**/record_alert_points"):
         await page.reload()
     if hidden:
         await assert_followed(town, phone, 38.9004)
     await expect(page.locator("#alert-bar")).to_be_hidden()
-    assert f'"{code}"' not in await page.evaluate(STORED)
+    assert f'"{code}"' not in await page.evaluate(EVERYTHING_STORED)
 
 
 async def test_a_queued_end_with_a_wrong_code_brings_the_walk_back(
@@ -76,7 +68,7 @@ async def test_a_queued_end_with_a_wrong_code_brings_the_walk_back(
     await expect(page.locator("#ended")).to_be_visible()
     await page.context.set_offline(False)
     await expect(page.get_by_role("dialog")).to_contain_text("Your walk has not ended.")
-    assert '"9999"' not in await page.evaluate(STORED)
+    assert '"9999"' not in await page.evaluate(EVERYTHING_STORED)
     await phone.tap("Keep walking")
     await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
 
@@ -84,7 +76,7 @@ async def test_a_queued_end_with_a_wrong_code_brings_the_walk_back(
     # The page shows the end before its queue has sent it.
     async with page.expect_response("**/end_journey"):
         await phone.tap("End without the code")
-    await expect(page.locator("#ended")).to_contain_text("You arrived at")
+    await expect(page.locator("#ended")).to_contain_text("Your walk ended at")
     assert of_watch(town, phone, "state") == "ended"
 
 

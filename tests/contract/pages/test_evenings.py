@@ -92,7 +92,7 @@ async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone:
     await phone.tap("I’ve arrived")
     await expect(page.get_by_role("dialog")).to_contain_text("from your destination")
     await phone.tap("End the walk anyway")
-    await expect(page.locator("#ended")).to_contain_text("You arrived at")
+    await expect(page.locator("#ended")).to_contain_text("Your walk ended at")
     await phone.check("first-6-arrived")
     # Her last position is far from the destination, so the server does not call this an arrival.
     assert of_watch(town, phone, "reason") == "journey_ended"

@@ -1,38 +1,21 @@
 // @ts-check
-// Notify a page's modules when somebody signs in or out.
+// Ask somebody to sign in.
 
-import { api } from "../shared/call.js";
+import { setPreference } from "../shared/preferences.js";
+import { changeLanguage } from "../shared/words.js";
+import { announcePerson, followPerson } from "../state/person.js";
+import { myAccount } from "./own-account.js";
 import { person } from "./session.js";
 import { signInDialog } from "./sign-in.js";
 
-/** @type {((person: string | null) => unknown)[]} */
-const listeners = [];
-let announced = person();
-
-/**
- * Call `listener` now, and again whenever somebody signs in or out. It gets the person's id, or null if nobody is signed in.
- * @param {(person: string | null) => unknown} listener
- */
-export function onPerson(listener) {
-  listeners.push(listener);
-  person().then(listener);
-}
-
-export async function announcePerson() {
-  announced = person();
-  const who = await announced;
-  for (const listener of listeners) {
-    listener(who);
+/** Show the page in the account's language. A reload would interrupt whatever she has signed in for. */
+async function takeLanguage() {
+  const account = await myAccount().catch(() => null);
+  if (account && changeLanguage(account.language)) {
+    setPreference("language", account.language);
+    announcePerson();
   }
 }
-
-api.auth.onEnded(announcePerson);
-// The client's copy of the token changes when somebody signs in or out in another tab, even if IndexedDB has failed.
-addEventListener("storage", async ({ key, newValue }) => {
-  if (key === "saferoute.spare-token" && newValue && (await person()) !== (await announced)) {
-    await announcePerson();
-  }
-});
 
 /** Open the sign-in dialog if nobody is signed in. Resolves to whether somebody is signed in afterwards. @param {string} why */
 export async function signedIn(why) {
@@ -42,6 +25,9 @@ export async function signedIn(why) {
 /** Open the sign-in dialog, and resolve to whether somebody has signed in. @param {string} why */
 export async function askToSignIn(why) {
   const isDone = await signInDialog(why);
-  await announcePerson();
+  await followPerson();
+  if (isDone) {
+    takeLanguage();
+  }
   return isDone;
 }

@@ -4,37 +4,36 @@
 // as a contact.
 
 import { rpc, withLink } from "../shared/call.js";
+import { showForm } from "../shared/dialog.js";
 import { byId, inputById, make, say } from "../shared/dom.js";
 import { attempt, confirmed, onSubmit, rowButton } from "../shared/forms.js";
 import { begin, onPerson, signedIn } from "../shared/frame.js";
 import { pushPanel } from "../shared/push.js";
 import { clock, language, list, t } from "../shared/words.js";
-import { knownContacts, refreshHelp } from "../sos/emergency.js";
 import { callForHelp } from "../sos/help.js";
+import { change, onRefresh, onState, refresh, state } from "../state/state.js";
 import { invitationState, invite } from "./invite.js";
 import { showCallingCode } from "./phone.js";
-import { person } from "./session.js";
+import { prepareRemoval, removalNeedsCode } from "./remove-contact.js";
 import { unreachableText } from "./unreachable.js";
 
-const POLL_MS = 10000;
 const ARROWS = { earlier: "M6 14.5l6-6 6 6", later: "M6 9.5l6 6 6-6" };
 
-let people = [];
-let drawnWatchers = "";
 /**
  * The invitation token from the URL fragment, if there is one. The invitation page /contact links here with this token, so that an
  * invited contact can connect the invitation to their own account.
  */
 let invitation = /^#connect=([\w-]{43})$/.exec(location.hash)?.[1];
 
-/** Call an API function, then reload the page's lists. */
-const change = (name, given) => attempt("trouble", () => rpc(name, given).then(showAll));
+const people = () => state.allContacts ?? [];
+/** Make a change, and say why if it fails. */
+const tryChange = (name, given) => attempt("trouble", () => change(name, given));
 
 async function move(from, direction) {
   const to = direction === "earlier" ? from - 1 : from + 1;
-  const ids = people.map(({ contact_id }) => contact_id);
+  const ids = people().map(({ contact_id }) => contact_id);
   ids.splice(to, 0, ...ids.splice(from, 1));
-  await change("reorder_contacts", { contact_ids: ids });
+  await tryChange("reorder_contacts", { contact_ids: ids });
   const row = byId("people").children[to];
   /** @type {HTMLElement | null} */ (row.querySelector(`.${direction}:enabled`) ?? row.querySelector(".icon:enabled"))?.focus();
 }
@@ -46,7 +45,7 @@ function orderButtons(name, i) {
       { type: "button", class: `icon ${direction}`, "aria-label": t(direction, { name }), disabled, onclick: () => move(i, direction) },
       make("svg", { viewBox: "0 0 24 24", "aria-hidden": "true" }, make("path", { d: ARROWS[direction] })),
     );
-  return make("div", { class: "order" }, arrow("earlier", i === 0), arrow("later", i === people.length - 1));
+  return make("div", { class: "order" }, arrow("earlier", i === 0), arrow("later", i === people().length - 1));
 }
 
 function codeForm({ contact_id, name }) {
@@ -58,18 +57,22 @@ function codeForm({ contact_id, name }) {
   });
   const onsubmit = (event) => {
     event.preventDefault();
-    change("verify_contact", { contact_id, code: code.value.trim() });
+    tryChange("verify_contact", { contact_id, code: code.value.trim() });
   };
   return make("form", { class: "whole-row", onsubmit }, code, make("button", {}, t("confirm")));
 }
 
+async function askToRemove({ contact_id, name }) {
+  const { fields, remove } = await prepareRemoval(contact_id, name);
+  const title = t(fields.length ? "remove_during_alert" : "remove_sure", { name });
+  await showForm(title, fields, { label: t("remove"), action: remove });
+}
+
 function contactRow(contact, i) {
   const { contact_id, name, address, state } = contact;
-  const remove = async () => (await confirmed(t("remove_sure", { name }), t("remove"))) && change("remove_contact", { contact_id });
   const resend = () =>
     attempt("trouble", async () => {
-      await rpc("resend_contact_invitation", { contact_id });
-      await showAll();
+      await change("resend_contact_invitation", { contact_id });
       announceInvitation(contact);
     });
   return make(
@@ -86,13 +89,13 @@ function contactRow(contact, i) {
       contact.is_undeliverable ? make("span", { class: "urgent" }, unreachableText([contact])) : null,
       contact.texts_blocked ? make("span", { class: "urgent" }, t("blocked", { number: contact.text_start_to ?? "" })) : null,
     ),
-    people.length > 1 ? orderButtons(name, i) : null,
+    people().length > 1 ? orderButtons(name, i) : null,
     state === "invited" ? codeForm(contact) : null,
     make(
       "div",
       { class: "whole-row" },
       state === "accepted" ? null : rowButton(t("again"), name, resend),
-      rowButton(t("remove"), name, remove),
+      rowButton(t("remove"), name, () => askToRemove(contact)),
     ),
   );
 }
@@ -102,44 +105,52 @@ function announceInvitation(contact) {
   byId("invited").scrollIntoView({ block: "nearest" });
 }
 
-async function showPeople() {
-  const found = await rpc("my_contacts");
-  // Redraw only if the list has changed, because redrawing loses the keyboard focus and any verification code that is being typed.
-  if (JSON.stringify(found) !== JSON.stringify(people)) {
-    people = found;
-    byId("people").replaceChildren(...people.map(contactRow));
-    inputById("from-name").value ||= people[0]?.from_name ?? "";
-    say(byId("invited"), "");
-    refreshHelp();
-  }
-  const hasAnyone = people.some(({ state }) => state === "accepted");
-  byId("nobody").hidden = hasAnyone;
+function drawPeople() {
+  // Offline, show the names that the device has kept, because an empty list would suggest that there are no contacts.
+  const kept = navigator.onLine ? [] : (state.contacts ?? []);
+  byId("people").replaceChildren(...(state.allContacts?.map(contactRow) ?? kept.map(({ name }) => make("li", {}, name))));
+  inputById("from-name").value ||= people()[0]?.from_name ?? "";
+  say(byId("invited"), "");
+  const hasAnyone = people().some((contact) => contact.state === "accepted");
+  byId("nobody").hidden = hasAnyone || !state.allContacts;
   byId("rehearse").hidden = byId("rehearse-note").hidden = !hasAnyone;
 }
 
-async function showWatchers() {
-  const { shares, alerts } = await rpc("who_can_see_me");
+/** Return who can see her, according to the server's latest answer. */
+function whoSees() {
+  const { alerts, shares, isCurrent } = state;
+  if (!isCurrent) {
+    return isCurrent === null ? "" : t("seen_unknown");
+  }
   const names = [...new Set(alerts.flatMap((alert) => alert.contacts.map((contact) => contact.name)))];
-  const seen = [names.length && t("seen_by_alert", { names: list(names) }), shares.length && t("seen_by_link")].filter(Boolean);
-  say(byId("seen"), seen.join(" ") || t("seen_by_nobody"));
+  const sentences = [
+    alerts.length && (names.length ? t("seen_by_alert", { names: list(names) }) : t("seen_by_alerted")),
+    // The server does not list those contacts, because that would show which code was entered.
+    removalNeedsCode() && t("seen_by_removed"),
+    shares.length && t("seen_by_link"),
+  ];
+  return sentences.filter(Boolean).join(" ") || t("seen_by_nobody");
+}
+
+const drawSeen = () => say(byId("seen"), whoSees());
+
+function drawLinks() {
   const row = ({ share_id, created_at, expires_at, show_route }) => {
     const text = t("link_since", { made: clock(created_at), ends: clock(expires_at) });
     return make(
       "li",
       {},
       make("div", {}, text, show_route ? make("span", { class: "soft" }, t("link_shows_route")) : null),
-      rowButton(t("take_back"), text, () => change("revoke_share", { share_id })),
+      rowButton(t("take_back"), text, () => tryChange("revoke_share", { share_id })),
     );
   };
-  if (drawnWatchers !== JSON.stringify(shares)) {
-    drawnWatchers = JSON.stringify(shares);
-    byId("links").replaceChildren(...shares.map(row));
-  }
+  byId("links").replaceChildren(...state.shares.map(row));
 }
 
 async function showWalkers() {
   const row = ({ contact_id, from_name: name }) => {
-    const leave = async () => (await confirmed(t("withdraw_sure", { name }), t("withdraw"))) && change("leave_walker", { contact_id });
+    const withdraw = () => rpc("leave_walker", { contact_id }).then(showWalkers);
+    const leave = async () => (await confirmed(t("withdraw_sure", { name }), t("withdraw"))) && attempt("trouble", withdraw);
     return make("li", {}, make("strong", {}, name), rowButton(t("withdraw"), name, leave));
   };
   const walkers = (await rpc("my_walkers")).filter(({ state }) => state === "accepted");
@@ -147,12 +158,7 @@ async function showWalkers() {
   byId("relying").hidden = !walkers.length;
 }
 
-async function showOwnAddresses() {
-  const own = (await rpc("my_unreachable_addresses")).filter(({ contact_id }) => !contact_id);
-  say(byId("own-unreachable"), unreachableText(own));
-}
-
-const showAll = () => Promise.all([showPeople(), showOwnAddresses(), showWatchers(), showWalkers()]);
+const drawOwnAddresses = () => say(byId("own-unreachable"), unreachableText(state.unreachable.filter(({ contact_id }) => !contact_id)));
 
 /** Connect this account to the invitation in the link. Ask for confirmation first, because anyone can send a link. */
 async function connect() {
@@ -168,7 +174,6 @@ async function connect() {
 }
 
 begin();
-inputById("language").value = language;
 showCallingCode(inputById("contact-address"));
 byId("relying").append(pushPanel());
 byId("enter").onclick = () => signedIn("");
@@ -179,7 +184,7 @@ onSubmit("add", async () => {
   const contact = await invite(names, inputById("contact-address").value);
   /** @type {HTMLFormElement} */ (byId("add")).reset();
   inputById("language").value = contact.language;
-  await showPeople();
+  inputById("from-name").value = contact.from_name;
   announceInvitation(contact);
 });
 
@@ -187,24 +192,24 @@ onSubmit("add", async () => {
 async function showPage(who) {
   byId("enter").hidden = who !== null;
   byId("mine").hidden = who === null;
-  if (who) {
-    // Offline, show the cached contacts, because an empty list would suggest that there are none.
-    if (!people.length) {
-      byId("people").replaceChildren(...(navigator.onLine ? [] : (knownContacts() ?? [])).map(({ name }) => make("li", {}, name)));
-    }
-    await attempt("trouble", () => showAll().then(() => (invitation ? connect() : undefined)));
+  inputById("language").value = language;
+  for (const draw of [drawPeople, drawSeen, drawLinks, drawOwnAddresses]) {
+    draw();
   }
+  await loadWalkers();
 }
 
+const loadWalkers = () => state.person && attempt("trouble", () => showWalkers().then(() => (invitation ? connect() : undefined)));
+
 onPerson(showPage);
-addEventListener("online", async () => byId("trouble").hidden || showPage(await person()));
+onState(["allContacts"], drawPeople);
+onState(["alerts", "shares", "isCurrent", "hasCode"], drawSeen);
+onState(["shares"], drawLinks);
+onState(["unreachable"], drawOwnAddresses);
+addEventListener("online", () => byId("trouble").hidden || loadWalkers());
 if (invitation) {
   signedIn(t("connect_why"));
 }
 
-// Poll, because a contact may accept, or an alert may begin, while this page is open.
-setInterval(async () => {
-  if (!document.hidden && (await person())) {
-    await Promise.all([showPeople(), showWatchers()]).catch(() => null);
-  }
-}, POLL_MS);
+// A contact may accept while this page is open.
+onRefresh((isRoutine) => isRoutine && refresh(["my_contacts"]).catch(() => null));

@@ -1,13 +1,12 @@
 // @ts-check
 // Ask a walker who has no emergency contact for one, before her first walk. She can decline, and this browser then does not ask again.
 
-import { rpc } from "../shared/call.js";
 import { SafeRouteError } from "../shared/client.js";
 import { showDialog, showForm } from "../shared/dialog.js";
 import { make } from "../shared/dom.js";
 import { recall, remember } from "../shared/preferences.js";
 import { language, t } from "../shared/words.js";
-import { knownContacts } from "../sos/emergency.js";
+import { refresh, state } from "../state/state.js";
 import { invitationState, invite } from "./invite.js";
 import { showCallingCode } from "./phone.js";
 
@@ -15,10 +14,11 @@ import { showCallingCode } from "./phone.js";
 const field = (key, input) => make("label", {}, make("span", {}, t(key)), input);
 
 export async function askForFirstContact() {
-  if (knownContacts()?.length || recall("askedForContact")) {
+  if (state.contacts?.length || recall("askedForContact")) {
     return;
   }
-  if ((await rpc("my_contacts")).some(({ state }) => ["invited", "accepted"].includes(state))) {
+  await refresh(["my_contacts"]);
+  if (state.contacts?.length || state.invited.length) {
     return;
   }
   const name = make("input", { maxlength: 80, autocomplete: "off" });
@@ -39,7 +39,6 @@ export async function askForFirstContact() {
   const contact = await answer;
   remember("askedForContact", true);
   if (contact) {
-    remember("invited", [contact.name]);
     await showDialog(t("contact_title"), [make("p", {}, invitationState(contact))], [{ label: t("done"), isMain: true }]);
   }
 }

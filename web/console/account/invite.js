@@ -1,8 +1,8 @@
 // @ts-check
 // Invite somebody to be an emergency contact.
 
-import { rpc } from "../shared/call.js";
 import { t } from "../shared/words.js";
+import { change } from "../state/state.js";
 import { withCallingCode } from "./phone.js";
 
 /** The ids of invitations that got no response, by their contents. A retry with the same id counts as the same call. @type {Map<string, string>} */
@@ -19,7 +19,7 @@ export async function invite(names, typed) {
   const key = JSON.stringify(given);
   const contact_id = unanswered.get(key) ?? crypto.randomUUID();
   unanswered.set(key, contact_id);
-  const contact = await rpc("add_contact", { contact_id, ...given });
+  const contact = await change("add_contact", { contact_id, ...given });
   unanswered.delete(key);
   return contact;
 }

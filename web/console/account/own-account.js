@@ -4,6 +4,7 @@
 import { api, rpc } from "../shared/call.js";
 import { SafeRouteError } from "../shared/client.js";
 import { recall } from "../shared/preferences.js";
+import { state } from "../state/state.js";
 
 const EXPORT_POLL_MS = 1500;
 
@@ -51,7 +52,7 @@ export async function personalLink(link) {
   if (recall("anonymousLinks")) {
     return link;
   }
-  const [contacts, account] = await Promise.all([rpc("my_contacts").catch(() => []), myAccount().catch(() => null)]);
-  const values = Object.entries({ name: contacts[0]?.from_name, tel: account?.phone }).filter(([, value]) => value);
+  const account = await myAccount().catch(() => null);
+  const values = Object.entries({ name: state.allContacts?.[0]?.from_name, tel: account?.phone }).filter(([, value]) => value);
   return link + values.map(([key, value]) => `&${key}=${encodeURIComponent(value)}`).join("");
 }

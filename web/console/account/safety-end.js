@@ -7,8 +7,9 @@ import { byId, dialogById, inputById, make, say } from "../shared/dom.js";
 import { onSubmit } from "../shared/forms.js";
 import { remember } from "../shared/preferences.js";
 import { has, t } from "../shared/words.js";
-import { refreshHelp } from "../sos/emergency.js";
+import { noteChange, take } from "../state/state.js";
 import { accountRequest, addressArgument } from "./own-account.js";
+import { prepareRemoval, removalNeedsCode } from "./remove-contact.js";
 
 const dialog = dialogById("end-dialog");
 const password = () => inputById("end-password").value;
@@ -16,19 +17,12 @@ const password = () => inputById("end-password").value;
 const END = {
   address: (id) => accountRequest("DELETE", "/auth/address", { ...addressArgument(id), password: password() }),
   session: (id) => accountRequest("DELETE", `/auth/sessions/${id}`),
-  contact: (id) => rpc("remove_contact", { contact_id: id }).then(forgetContacts),
   link: (id) => rpc("revoke_share", { share_id: id }),
   tracker: (id) => rpc("remove_tracker", { tracker_id: id }),
   device: (id) => rpc("remove_endpoint", { endpoint_id: id }),
   webhook: (id) => rpc("remove_endpoint", { endpoint_id: id }),
   export: (id) => rpc("remove_report", { report_id: id }),
 };
-
-/** Renew this browser's copy of the contacts, so that "Text my contacts" cannot reach somebody who was removed. */
-function forgetContacts() {
-  remember("contacts", null);
-  refreshHelp();
-}
 
 /** Return the name of an item. The names of links, devices and exports are keys, and the others are people's own text. */
 export function nameOf({ kind, name }) {
@@ -53,21 +47,24 @@ function open(title, content, { needsPassword, offersNewPassword = false }, end,
   onSubmit("end", async () => {
     const result = await end();
     dialog.close();
+    noteChange();
     await done(result);
   });
   dialog.showModal();
 }
 
 /** Ask whether to end one item. `others` are the items of its kind. */
-export function askToEnd(item, others, done) {
+export async function askToEnd(item, others, done) {
+  const removal = item.kind === "contact" ? await prepareRemoval(item.id, item.name) : null;
   const isLastContact = item.kind === "contact" && others.length === 1;
   const content = [
     make("h3", {}, t("who_notices")),
     make("p", {}, noticeOf(item)),
     isLastContact && make("p", { class: "note" }, t("nobody_left")),
+    removal?.fields,
   ];
   const end = async () => {
-    await END[item.kind](item.id);
+    await (removal ? removal.remove() : END[item.kind](item.id));
     if (item.kind === "device" && item.is_current) {
       remember("push", null); // Otherwise the next visit would register this browser again.
     }
@@ -109,6 +106,7 @@ export function askToEndAll({ items, has_password: hasPassword }, done) {
   const content = [
     hasTwoAddresses && choices("keep_address", "radio", "address"),
     of("contact").length && choices("keep_contacts", "checkbox", "contact"),
+    removalNeedsCode() && make("p", { class: "note" }, t("seen_by_removed")),
     warnings,
   ];
   const end = async () => {
@@ -122,7 +120,8 @@ export function askToEndAll({ items, has_password: hasPassword }, done) {
       password: hasPassword ? password() : null,
       new_password: inputById("end-new").value || null,
     });
-    forgetContacts();
+    // "Text my contacts" must not reach somebody who was removed, even if the refresh fails.
+    take({ contacts: null });
     return hasPassword && !inputById("end-new").value;
   };
   open(t("all_title"), content, { needsPassword: hasPassword, offersNewPassword: hasPassword }, end, done);

@@ -6,7 +6,8 @@ import { byId, inputById, make, say } from "../shared/dom.js";
 import { attempt, confirmed, onSubmit, rowButton } from "../shared/forms.js";
 import { begin, onPerson, signedIn } from "../shared/frame.js";
 import { clock, language, list, t } from "../shared/words.js";
-import { announcePerson } from "./account.js";
+import { followPerson } from "../state/person.js";
+import { onState, state } from "../state/state.js";
 import { accountRequest, addressArgument } from "./own-account.js";
 import { withCallingCode } from "./phone.js";
 import { askToEnd, askToEndAll, nameOf } from "./safety-end.js";
@@ -17,6 +18,9 @@ const KINDS = ["address", "session", "contact", "link", "tracker", "device", "we
 let undoToken = /^#([\w-]{5,})/.exec(location.hash)?.[1];
 let isCodeSent = false;
 let addresses = "";
+let drawnIds = "";
+
+const ids = (items) => items.map(({ id }) => id).join();
 
 /** Show a result, and the lists as they are now. @param {string} text */
 async function report(text) {
@@ -84,7 +88,12 @@ async function show() {
         of(kind).map((item) => row(item, of(kind))),
       ),
     );
-  byId("lists").replaceChildren(...KINDS.filter((kind) => of(kind).length).map(section));
+  const sections = KINDS.filter((kind) => of(kind).length).map(section);
+  // Redraw only if something has changed, because redrawing loses the keyboard focus.
+  if (sections.map(({ textContent }) => textContent).join("") !== byId("lists").textContent || ids(check.items) !== drawnIds) {
+    drawnIds = ids(check.items);
+    byId("lists").replaceChildren(...sections);
+  }
   const empty = KINDS.slice(2).filter((kind) => !of(kind).length);
   say(byId("nothing"), empty.length ? t("nothing", { kinds: empty.map((kind) => t(`kind_${kind}`)).join(" · ") }) : "");
   byId("elsewhere").hidden = check.has_password;
@@ -116,7 +125,7 @@ function showPage(who) {
   byId("signed-out").hidden = who !== null || Boolean(undoToken);
   byId("check").hidden = true;
   if (who && !undoToken) {
-    show().catch(async (error) => ((await person()) ? attempt("trouble", () => Promise.reject(error)) : announcePerson()));
+    show().catch(async (error) => ((await person()) ? attempt("trouble", () => Promise.reject(error)) : followPerson()));
   }
 }
 
@@ -146,7 +155,7 @@ onSubmit("undo", async () => {
   clear("undo");
   byId("undo-section").hidden = true;
   say(byId("outcome"), t("undo_done"));
-  await announcePerson();
+  showPage(await followPerson());
 });
 onSubmit("change", async () => {
   await accountRequest("POST", "/auth/password", { password: inputById("change-old").value, new_password: inputById("change-new").value });
@@ -176,6 +185,7 @@ onSubmit("add", async () => {
 });
 
 onPerson(showPage);
+onState(["shares", "allContacts"], () => state.person && !byId("check").hidden && show().catch(() => null));
 if (undoToken) {
   attempt("trouble", showUndo);
 }

@@ -2,13 +2,15 @@
 // The saved places on /settings.
 
 import { PlaceField, whereAmI } from "../plan/places.js";
-import { isHome, refreshPlaces, savedPlaces } from "../plan/saved-places.js";
+import { isHome, savedPlaces } from "../plan/saved-places.js";
 import { rpc } from "../shared/call.js";
 import { centreOf, currentCity } from "../shared/city.js";
 import { SafeRouteError } from "../shared/client.js";
 import { byId, inputById, make } from "../shared/dom.js";
 import { attempt, onSubmit, rowButton } from "../shared/forms.js";
 import { language, t } from "../shared/words.js";
+import { onPersonLeft } from "../state/person.js";
+import { change, onState, refresh, state } from "../state/state.js";
 
 let near = null;
 const field = new PlaceField("place", { near: () => near, onplace: () => null });
@@ -19,17 +21,23 @@ function row({ place_id, name, lon, lat }) {
     ({ text }) => address.replaceChildren(text ?? address.textContent),
     () => null, // If the lookup fails, keep showing the coordinates.
   );
-  const remove = () => attempt("add-place-trouble", () => rpc("remove_place", { place_id }).then(showPlaces));
+  const remove = () => attempt("add-place-trouble", () => change("remove_place", { place_id }).then(proposeName));
   return make("li", {}, make("div", {}, make("strong", {}, name), address), rowButton(t("remove"), name, remove));
 }
 
+function proposeName() {
+  inputById("place-name").value ||= state.places.some(isHome) ? "" : t("home");
+}
+
 export async function showPlaces() {
-  const places = await refreshPlaces();
-  byId("place-rows").replaceChildren(...places.map(row));
-  inputById("place-name").value ||= places.some(isHome) ? "" : t("home");
+  await refresh(["my_places"]);
+  proposeName();
   const city = await currentCity();
   near = city && centreOf(city);
 }
+
+onState(["places"], () => byId("place-rows").replaceChildren(...savedPlaces().map(row)));
+onPersonLeft(() => field.set(null));
 
 byId("place-here").onclick = () =>
   attempt("add-place-trouble", async () => {
@@ -47,8 +55,8 @@ onSubmit("add-place", async () => {
   }
   // If a saved place already has this name, reuse its id, so that it is moved instead of duplicated.
   const same = savedPlaces().find((place) => place.name.toLowerCase() === name.toLowerCase() || (isHome(place) && isHome({ name })));
-  await rpc("save_place", { place_id: same?.place_id ?? crypto.randomUUID(), name, lon: field.place.lon, lat: field.place.lat });
+  await change("save_place", { place_id: same?.place_id ?? crypto.randomUUID(), name, lon: field.place.lon, lat: field.place.lat });
   inputById("place-name").value = "";
   field.set(null);
-  await showPlaces();
+  proposeName();
 });

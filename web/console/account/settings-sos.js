@@ -9,7 +9,7 @@ import { attempt, onSubmit } from "../shared/forms.js";
 import { preference, setPreference } from "../shared/preferences.js";
 import { clock, t } from "../shared/words.js";
 import { rpcWithCode } from "../sos/codes.js";
-import { refreshHelp } from "../sos/emergency.js";
+import { noteChange } from "../state/state.js";
 
 const COUNTDOWNS_S = [0, 5, 10, 20, 30, 60];
 const CODE = /^\d{4,8}$/;
@@ -50,7 +50,7 @@ async function save(codes) {
   draw();
   say(byId("codes-saved"), t("codes_saved"));
   byId("codes-open").focus();
-  await refreshHelp();
+  await noteChange();
 }
 
 export async function showSos() {
@@ -89,5 +89,5 @@ onSubmit("all-clear", async () => {
     inputById("all-clear-code").value = "";
   }
   // The real code also restores settings that were changed with the duress code.
-  showSos().then(refreshHelp, () => null);
+  showSos().then(noteChange, () => null);
 });

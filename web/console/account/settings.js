@@ -70,7 +70,6 @@ byId("safety-open").onclick = () => location.replace("/safety");
 byId("notifications").append(pushPanel());
 byId("add-tracker").onclick = () => attempt("trackers-trouble", () => setUpTracker().then(showTrackers));
 
-inputById("language").value = language;
 byId("language").onchange = () => attempt("display-trouble", changeLanguage);
 inputById("units").value = units();
 byId("units").onchange = () => setPreference("units", inputById("units").value === "imperial" ? "imperial" : "metric");
@@ -95,6 +94,7 @@ onSubmit("delete-form", async () => {
 
 /** @param {string | null} who */
 function showPage(who) {
+  inputById("language").value = language;
   byId("signed-out").hidden = who !== null;
   for (const element of document.querySelectorAll(".personal")) {
     element.toggleAttribute("hidden", who === null);

@@ -1,7 +1,7 @@
 // @ts-check
 // The planner on /walk, where the walker chooses a destination, compares the routes, and starts a walk, a ride or a timer.
 
-import { onPerson, signedIn } from "../account/account.js";
+import { signedIn } from "../account/account.js";
 import { unreachableText } from "../account/unreachable.js";
 import { scene } from "../map/scene.js";
 import { buttonsReportingTo } from "../shared/buttons.js";
@@ -9,16 +9,17 @@ import { centreOf, covers, currentCity } from "../shared/city.js";
 import { buttonById, byId, inputById, say } from "../shared/dom.js";
 import { panels } from "../shared/panels.js";
 import { lastFix, whereAmI } from "../shared/position.js";
-import { preference, recall, setPreference } from "../shared/preferences.js";
+import { preference, setPreference } from "../shared/preferences.js";
 import { clock, reason, t } from "../shared/words.js";
-import { knownContacts, refreshHelp } from "../sos/emergency.js";
+import { onPerson, onPersonLeft } from "../state/person.js";
+import { onState, state } from "../state/state.js";
 import { askForScreen } from "../walk/screen.js";
 import { mayStart, startWalk } from "../walk/start-walk.js";
 import { askForTime } from "../walk/time-form.js";
 import { tracking } from "../walk/tracking.js";
 import { inMinutes, minutesAllowed } from "../walk/watch-changes.js";
 import { chooseWatch } from "../walk/watch-choice.js";
-import { invitedNames, whoIsTold } from "../walk/watch-state.js";
+import { whoIsTold } from "../walk/watch-state.js";
 import { Comparison } from "./comparison.js";
 import { isUnmapped, showCity } from "./coverage.js";
 import { Departure } from "./departure.js";
@@ -27,7 +28,7 @@ import { MODES, mode, showMode, timeAndNote } from "./modes.js";
 import { keepFocusUntilClick, PlaceField } from "./places.js";
 import { chooseOptions, drawOptionCount } from "./route-options.js";
 import { drawSavedButtons } from "./saved-buttons.js";
-import { inHerLanguage, isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
+import { inHerLanguage, isHome, savedPlaces, saveHome } from "./saved-places.js";
 import { findWalks, hasNewWarnings } from "./walks.js";
 
 /** A clock's field reports each digit, so the search waits for the next one. */
@@ -55,7 +56,6 @@ let request = null;
 let origin = null;
 /** @type {import("../shared/city.js").City | undefined} */
 let city;
-let isSignedIn = false;
 
 /** @returns {{lon: number, lat: number} | undefined} */
 const near = () => from.place ?? (isUnmapped ? null : lastFix()) ?? (city && centreOf(city));
@@ -206,14 +206,14 @@ function drawPlaces() {
 }
 
 function drawWatch() {
-  const [contacts, watchBy] = [knownContacts(), preference("watchBy")];
-  const isAlone = isSignedIn && contacts?.length === 0;
-  say(byId("plan-told"), isSignedIn && contacts ? whoIsTold(contacts) : "");
+  const [contacts, watchBy] = [state.contacts, preference("watchBy")];
+  const isAlone = state.person !== null && contacts?.length === 0;
+  say(byId("plan-told"), state.person && contacts ? whoIsTold(contacts) : "");
   byId("plan-told").className = isAlone ? "urgent" : "";
-  say(byId("plan-unreachable"), unreachableText(recall("unreachable")));
-  byId("plan-invite").hidden = !isAlone || invitedNames().length > 0;
+  say(byId("plan-unreachable"), unreachableText(state.unreachable));
+  byId("plan-invite").hidden = !isAlone || state.invited.length > 0;
   byId("arrival-choice").hidden = isAlone;
-  say(byId("plan-watch-by"), isSignedIn && watchBy ? t(`by_${watchBy}_short`) : "");
+  say(byId("plan-watch-by"), state.person && watchBy ? t(`by_${watchBy}_short`) : "");
 }
 
 /** While routes are compared, the styles leave more of a phone's screen to the map. "More" shows the rest. */
@@ -361,16 +361,12 @@ export async function beginPlan() {
       drawPlaces();
     }
   });
-  drawPlaces();
-  onPerson(async (who) => {
-    isSignedIn = who !== null;
-    drawOptionCount();
-    drawPlaces();
-    drawWatch();
-    if (who) {
-      await Promise.all([refreshHelp().then(drawWatch), refreshPlaces().then(drawPlaces, () => null)]);
-    }
-  });
+  onState(["places"], drawPlaces);
+  onState(["contacts", "invited", "unreachable"], drawWatch);
+  onPerson(drawOptionCount);
+  onPerson(drawPlaces);
+  onPerson(drawWatch);
+  onPersonLeft(clearPlan);
   city = await currentCity();
   if (city) {
     if (!departure.timeZone && departure.setTimeZone(city.time_zone)) {

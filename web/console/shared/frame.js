@@ -2,10 +2,12 @@
 // The features that all console pages share: translation, signing in and out, the SOS button, the
 // walk in progress, and the quick exit, a button that leaves the site at once.
 
-import { announcePerson, onPerson, signedIn } from "../account/account.js";
+import { signedIn } from "../account/account.js";
 import { person, signOut } from "../account/session.js";
 import { avoidedPlaces } from "../plan/wishes.js";
-import { beginHelp, forgetAlert } from "../sos/help.js";
+import { beginHelp, showsOpenAlert } from "../sos/help.js";
+import { followPerson, onPerson, onPersonLeft } from "../state/person.js";
+import { beginState, tellTabs } from "../state/state.js";
 import { deadline } from "../walk/deadline.js";
 import { askToEndWalk, beginEndWalk, showRefusedEnd } from "../walk/end-walk.js";
 import { beginTracking, endWalk, onTracking, ownWalk, tracking } from "../walk/tracking.js";
@@ -16,14 +18,13 @@ import { now } from "./clock.js";
 import { showDialog } from "./dialog.js";
 import { byId, make, say } from "./dom.js";
 import { keepTrying, outbox } from "./outbox.js";
-import { remember } from "./preferences.js";
-import { registerWorker, renewPush, unsubscribePush } from "./push.js";
+import { leavePushService, registerWorker, renewPush, unsubscribePush } from "./push.js";
 import { prepareSound } from "./sound.js";
-import { remove } from "./store.js";
 import { fitTabs } from "./tabs.js";
 import { clock, t, translate } from "./words.js";
 
-export { onPerson, signedIn } from "../account/account.js";
+export { signedIn } from "../account/account.js";
+export { onPerson } from "../state/person.js";
 export { reason } from "./words.js";
 
 /**
@@ -31,20 +32,6 @@ export { reason } from "./words.js";
  * make a slow phone respond late to the first taps.
  */
 const WORKER_AFTER_MS = 3000;
-const PERSONAL_COPIES = [
-  "askedForContact",
-  "contacts",
-  "continuedWalk",
-  "deadline",
-  "hasCode",
-  "invited",
-  "keepAway",
-  "places",
-  "showRoute",
-  "unreachable",
-  "unusedTracker",
-  "watchBy",
-];
 
 /** Sign out without asking, and remove the person's data from this browser. */
 export async function signOutNow() {
@@ -52,26 +39,38 @@ export async function signOutNow() {
     await endWalk(false);
     await outbox.flush();
   }
-  tracking.ended = null;
   await unsubscribePush().catch(() => null);
   await signOut();
-  await Promise.all([remove("after-code"), remove("refused-end")]);
-  for (const key of PERSONAL_COPIES) {
-    remember(key, null);
-  }
-  forgetAlert();
-  await announcePerson();
+  await followPerson();
+  tellTabs();
 }
 
+/** Empty the page of what the previous person has typed or been shown. Her alert's dialog is left to help.js. */
+function erasePage() {
+  for (const form of document.querySelectorAll("main form")) {
+    /** @type {HTMLFormElement} */ (form).reset();
+  }
+  for (const element of document.querySelectorAll("[data-personal]")) {
+    element.replaceChildren();
+  }
+  for (const dialog of document.querySelectorAll("dialog[open]:not(#help, #sign-in)")) {
+    /** @type {HTMLDialogElement} */ (dialog).close("");
+  }
+}
+
+/** @param {string} title @param {Node[]} content */
+const confirmsSignOut = (title, content) =>
+  showDialog(title, content, [
+    { label: t("not_now"), isMain: true },
+    { label: t("sign_out"), value: "yes" },
+  ]);
+
 async function askToSignOut() {
-  if (avoidedPlaces().length) {
-    const buttons = [
-      { label: t("not_now"), isMain: true },
-      { label: t("sign_out"), value: "yes" },
-    ];
-    if (!(await showDialog(t("sign_out_places"), [], buttons))) {
-      return;
-    }
+  if (showsOpenAlert() && !(await confirmsSignOut(t("sign_out_alert"), [make("p", {}, t("sign_out_alert_why"))]))) {
+    return;
+  }
+  if (avoidedPlaces().length && !(await confirmsSignOut(t("sign_out_places"), []))) {
+    return;
   }
   if (ownWalk()) {
     const buttons = [
@@ -110,10 +109,20 @@ function drawWalkBar() {
   }
 }
 
+function drawTitle() {
+  if (!document.body.hidden) {
+    document.title = `${t("title")} · ${t("service")}`;
+  }
+}
+
 export function begin() {
+  beginState();
+  onPersonLeft(erasePage);
+  onPersonLeft((isGone) => isGone && leavePushService());
   translate();
   fitTabs();
-  document.title = `${t("title")} · ${t("service")}`;
+  drawTitle();
+  onPerson(drawTitle);
   byId("alone").hidden = true;
   onPerson((who) => say(byId("account"), t(who ? "sign_out" : "sign_in")));
   byId("account").onclick = async () => ((await person()) ? askToSignOut() : signedIn(""));

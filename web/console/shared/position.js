@@ -3,6 +3,7 @@
 
 import { now } from "./clock.js";
 import { bearing, metresBetween } from "./geometry.js";
+import { recall, remember } from "./preferences.js";
 
 /**
  * @typedef {{lon: number, lat: number, accuracy: number, speed: number | null, heading: number | null, at: number}} Fix
@@ -12,6 +13,8 @@ import { bearing, metresBetween } from "./geometry.js";
 const SEND_EVERY_MS = 5000;
 const SEND_EVERY_M = 15;
 export const USABLE_MS = 10 * 60000;
+/** An older position would mislead those who read it in a text message. */
+const KEPT_MS = 60 * 60000;
 /** A shorter move may be noise, and gives no heading. */
 const HEADING_M = 10;
 
@@ -23,6 +26,16 @@ let anchor = null;
 /** Return the newest position that this page has seen, or null if there is none or it is older than `maxAge` milliseconds. */
 export const lastFix = (maxAge = Infinity) => (last && now() - last.at <= maxAge ? last : null);
 
+/** Return the newest position of the last hour that any page has seen, or null. It says nothing about the GPS now. @returns {Fix | null} */
+export function lastKnownFix() {
+  const stored = recall("position");
+  if (stored && now() - stored.at > KEPT_MS) {
+    remember("position", null);
+    return last;
+  }
+  return stored?.at > (last?.at ?? 0) ? stored : last;
+}
+
 /** @param {GeolocationPosition} position */
 export function noteFix({ coords, timestamp }) {
   const at = timestamp - (Date.now() - now());
@@ -33,6 +46,7 @@ export function noteFix({ coords, timestamp }) {
     anchor = { ...last, heading: bearing(anchor, last) };
   }
   last.heading = Number.isFinite(coords.heading) ? coords.heading : anchor.heading;
+  remember("position", last);
   return last;
 }
 

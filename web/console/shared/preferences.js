@@ -1,5 +1,5 @@
 // @ts-check
-// Settings that belong to this browser, and small copies of server data that an SOS needs without a network.
+// Settings and other small values in localStorage. state/device.js says which of them are erased when the person changes.
 
 /**
  * @typedef {object} Preferences

@@ -63,9 +63,15 @@ export async function unsubscribePush() {
   if (known) {
     remember("push", null);
     await rpc("remove_endpoint", { endpoint_id: known.id }).catch(() => null);
-    const worker = await navigator.serviceWorker.getRegistration();
-    await (await worker?.pushManager.getSubscription())?.unsubscribe();
+    await leavePushService();
   }
+}
+
+/** End the browser's subscription, so that the next person gets none of the previous one's notifications. */
+export async function leavePushService() {
+  const worker = await navigator.serviceWorker?.getRegistration().catch(() => undefined);
+  const subscription = await worker?.pushManager?.getSubscription().catch(() => null);
+  await subscription?.unsubscribe();
 }
 
 /**

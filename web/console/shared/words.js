@@ -15,9 +15,11 @@ const TIME_OF_DAY = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
 /** @type {Record<string, Record<string, string>>} */
 const texts = JSON.parse(byId("texts").textContent ?? "");
 const wanted = navigator.languages ?? [navigator.language];
-export const language = [preference("language"), ...wanted.map((name) => name.slice(0, 2))].find((name) => name && texts[name]) ?? "en";
-const locale = wanted.find((name) => name.startsWith(language)) ?? language;
-const words = texts[language];
+/** @param {string} name */
+const localeOf = (name) => wanted.find((tag) => tag.startsWith(name)) ?? name;
+export let language = [preference("language"), ...wanted.map((name) => name.slice(0, 2))].find((name) => name && texts[name]) ?? "en";
+let locale = localeOf(language);
+let words = texts[language];
 
 export const units = () => preference("units") ?? (/-(US|LR|MM)\b/.test(navigator.language) ? "imperial" : "metric");
 
@@ -44,6 +46,16 @@ export function translate() {
       element.setAttribute(attribute, t(element.getAttribute(`data-${attribute}`) ?? ""));
     }
   }
+}
+
+/** Translate the open page into another language, and return whether that has changed anything. @param {string} name */
+export function changeLanguage(name) {
+  if (name === language || !texts[name]) {
+    return false;
+  }
+  [language, locale, words] = [name, localeOf(name), texts[name]];
+  translate();
+  return true;
 }
 
 /** Return the text that explains a SafeRouteError to the reader. Any other error is a bug in the page, and is rethrown. @param {any} error */

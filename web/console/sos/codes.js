@@ -4,8 +4,8 @@
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
 import { now } from "../shared/clock.js";
-import { recall } from "../shared/preferences.js";
 import { write } from "../shared/store.js";
+import { state } from "../state/state.js";
 
 /** After a code, alert-positions.js sends positions for this long. */
 const FOLLOW_MS = 1800000;
@@ -21,7 +21,7 @@ async function followAfterCode(at) {
  * @param {string} endedAt
  */
 export async function followAfterEnd(endedAt) {
-  if (recall("hasCode")) {
+  if (state.hasCode) {
     await followAfterCode(Date.parse(endedAt));
   }
 }

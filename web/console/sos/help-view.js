@@ -2,9 +2,9 @@
 // Draw the walker's alert: the bar at the top of every page, and the dialog.
 
 import { now } from "../shared/clock.js";
-import { byId, say } from "../shared/dom.js";
-import { recall } from "../shared/preferences.js";
+import { byId, dialogById, say } from "../shared/dom.js";
 import { number, t } from "../shared/words.js";
+import { state } from "../state/state.js";
 import { isOpen, isUnconfirmed } from "./help-store.js";
 import { explanation, headline, recipient } from "./help-words.js";
 
@@ -51,7 +51,7 @@ export function drawDialog(alert, isWithdrawalSent) {
   say(byId("help-state"), headline(alert));
   say(byId("help-more"), isWithdrawalSent ? "" : explanation(alert));
   say(byId("help-silent"), alert.silent && isOpen(alert) ? t("help_silent") : "");
-  byId("cancel-code-field").hidden = !isOpen(alert) || !recall("hasCode");
+  byId("cancel-code-field").hidden = !isOpen(alert) || !state.hasCode;
   byId("help-safe").hidden = !canBeSafe(alert);
   byId("help-cancel").hidden = !isOpen(alert) || canBeSafe(alert);
   const signIn = t(isOpen(alert) || alert.isSent ? "sign_in" : "sign_in_to_alert");
@@ -61,5 +61,14 @@ export function drawDialog(alert, isWithdrawalSent) {
   if (JSON.stringify(recipients) !== shownRecipients) {
     shownRecipients = JSON.stringify(recipients);
     byId("help-told").replaceChildren(...recipients.map(recipient));
+  }
+}
+
+/** Close the dialog, and empty it of her contacts' names. */
+export function eraseDialog() {
+  dialogById("help").close();
+  shownRecipients = "";
+  for (const id of ["help-state", "help-more", "help-told"]) {
+    byId(id).replaceChildren();
   }
 }

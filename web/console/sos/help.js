@@ -3,31 +3,33 @@
 // The countdown during which it can be cancelled runs on the server, so contacts are alerted even
 // if the phone is stolen or its battery dies.
 
-import { askToSignIn, onPerson } from "../account/account.js";
+import { askToSignIn } from "../account/account.js";
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
-import { currentCity, phoneTimeZone, refreshLocalFacts } from "../shared/city.js";
+import { currentCity, refreshLocalFacts } from "../shared/city.js";
 import { now } from "../shared/clock.js";
-import { showDialog } from "../shared/dialog.js";
-import { byId, dialogById, inputById, make, say } from "../shared/dom.js";
+import { byId, dialogById, inputById, say } from "../shared/dom.js";
 import { onSosSent, outbox } from "../shared/outbox.js";
-import { lastFix, pointOf, USABLE_MS, whereAmI } from "../shared/position.js";
-import { preference, recall, remember } from "../shared/preferences.js";
+import { lastFix, pointOf, whereAmI } from "../shared/position.js";
+import { preference } from "../shared/preferences.js";
 import { ring } from "../shared/sound.js";
 import { reason, t } from "../shared/words.js";
+import { onPersonLeft } from "../state/person.js";
+import { onAlertOfOtherTab, onRefresh, onState, refresh, state, take, tellTabs } from "../state/state.js";
+import { offerArrival } from "../walk/end-walk.js";
 import { showHelpNearby } from "../walk/nearby.js";
-import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "../walk/tracking.js";
+import { onTracking, refreshWatch, tracking } from "../walk/tracking.js";
 import { beginAlertPositions } from "./alert-positions.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
-import { drawEmergencyLinks, refreshHelp } from "./emergency.js";
-import { isFollowed, isOpen, isUnconfirmed, storeAlert, storedAlert } from "./help-store.js";
-import { drawBar, drawDialog } from "./help-view.js";
+import { drawEmergencyLinks } from "./emergency.js";
+import { newCall, queueOldPosition } from "./help-call.js";
+import { isFollowed, isOpen, isUnconfirmed, storeAlert, storedAlert, withoutPersonalData } from "./help-store.js";
+import { drawBar, drawDialog, eraseDialog } from "./help-view.js";
 import { isOfWatch } from "./help-words.js";
 import { silenceWhile } from "./silence.js";
 import { beginSilentButton } from "./silent-button.js";
 
 const POLL_MS = 2000;
-const FIND_MS = 10000;
 const FRESH_FIX_MS = 60000;
 /** If a call about an alert gets no response within this time, the page says so, although the request keeps running. */
 const SLOW_MS = 4000;
@@ -50,17 +52,30 @@ let queuing = Promise.resolve();
 /** Return whether the walker has raised a silent SOS here, so that the page must make no sound and show no alert. */
 const isHiding = () => Boolean(alert?.silent) && (isFollowed(alert) || Boolean(alert.isSent));
 
+/** Return whether an alert is open that the page may speak of. */
+export const showsOpenAlert = () => (isOpen(alert) ? !alert.silent && !alert.drill : state.alerts.some(({ drill }) => !drill));
+
+const refreshAlerts = () => refresh(["who_can_see_me"]).catch(() => null);
+
 /** @param {any} next */
 function show(next) {
   alert = next;
-  storeAlert(isFollowed(alert) ? alert : null);
+  storeAlert(alert);
   draw();
+}
+
+/** Show a newer state of the alert. It may have been made silent elsewhere, and then its dialog must close. @param {any} next */
+function showNews(next) {
+  if (next.silent && !alert?.silent && !isUnconfirmed(alert)) {
+    hide();
+  }
+  show(next);
 }
 
 /** Show the server's response, unless the walker has ended the alert or raised another meanwhile. @param {string} id @param {any} next */
 function update(id, next) {
   if (alert?.alert_id === id && isFollowed(alert)) {
-    show({ ...alert, ...next });
+    showNews({ ...alert, ...next });
   }
 }
 
@@ -68,17 +83,6 @@ function openDialog() {
   say(byId("help-trouble"), "");
   draw();
   dialogById("help").showModal();
-}
-
-/**
- * Return the arguments of an SOS.
- * @param {import("../shared/position.js").Fix | null} fix
- * @param {boolean} silent
- */
-function newCall(fix, silent) {
-  const position = fix && { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy };
-  const call = { alert_id: crypto.randomUUID(), raised_at: new Date(now()).toISOString(), journey_id: ownWalk()?.journey_id };
-  return { ...call, ...position, time_zone: phoneTimeZone(), ...(silent && { silent }) };
 }
 
 /**
@@ -107,14 +111,7 @@ async function confirm(id, answer) {
   const next = (await person()) ? answer : { state: "signed_out", isSent: answer.told > 0 };
   if (alert?.alert_id === id && (isUnconfirmed(alert) || alert.state === "signed_out")) {
     show({ ...alert, ...next });
-  }
-}
-
-/** Queue the last known position with its time. In the SOS itself, contacts would take it for her current position. */
-async function queueOldPosition() {
-  const fix = lastFix(USABLE_MS);
-  if (fix) {
-    await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
+    tellTabs(alert);
   }
 }
 
@@ -157,6 +154,7 @@ export async function callForHelp(kind = "sos") {
   const sending = drill ? rpc("raise_drill", { ...call, accuracy_m: undefined }).then((answer) => update(alert_id, answer)) : sendSos(call);
   show({ alert_id, raised_at, state: "sending", drill, silent, isHere: true, isKnownUnheard: isFirst && !navigator.onLine });
   present();
+  tellTabs(alert);
   setTimeout(() => drill || noteUnsent(alert_id), SLOW_MS);
   const locating = fix || drill ? null : whereAmI(20000).catch(() => null);
   try {
@@ -169,6 +167,7 @@ export async function callForHelp(kind = "sos") {
     if (alert?.state === "failed") {
       say(byId("help-trouble"), reason(error));
     }
+    tellTabs(alert);
   }
   if (locating) {
     await addPosition(alert_id, await locating);
@@ -179,7 +178,7 @@ async function poll() {
   if (!isFollowed(alert) || isPolling || isEnding) {
     return;
   }
-  const { alert_id } = alert;
+  const { alert_id, state: before } = alert;
   alert.lacksPosition &&= !lastFix(FRESH_FIX_MS);
   // A poll can overtake the SOS. Its "not found" then says nothing about the alert, even if it arrives after the SOS was confirmed.
   const wasConfirmed = !isUnconfirmed(alert);
@@ -187,6 +186,9 @@ async function poll() {
   const slow = setTimeout(() => isUnconfirmed(alert) || update(alert_id, { isStale: true }), SLOW_MS);
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false, needsSignIn: false });
+    if (alert?.state !== before) {
+      refreshAlerts();
+    }
     if (alert?.ended_at && alert.isHere && !alert.drill) {
       await followAfterEnd(alert.ended_at);
     }
@@ -212,47 +214,30 @@ async function poll() {
 }
 
 /**
- * Ask the server for an open alert that this page did not raise, and show it. Such an alert may have been raised by the server's automatic
+ * Show an open alert that this page did not raise, or that a contact has reopened. It may have been raised by the server's automatic
  * checks of the walk, by a tracker app or on another device.
  */
 async function findAlert() {
-  if (isOpen(alert) || !(await person())) {
+  const [found] = state.alerts;
+  if (isOpen(alert) || !found) {
     return;
   }
   try {
-    const [found] = (await rpc("who_can_see_me")).alerts;
-    const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
-    const stored = status && (alert?.isSent ? alert : await storedAlert());
-    if (isOpen(status) && !isOpen(alert)) {
-      const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
+    const status = await rpc("alert_status", { alert_id: found.alert_id });
+    const stored = alert?.isSent ? alert : await storedAlert();
+    if (isOpen(status) && !status.silent && !isOpen(alert) && state.person) {
+      const wasRaisedHere = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
       const isOfOwnWalk = [tracking.walk, tracking.ended].some(
         (walk) => walk && !walk.isElsewhere && walk.journey_id === status.journey_id,
       );
-      show({ ...status, isHere: isFromOtherTab || isOfOwnWalk });
+      show({ ...status, isHere: wasRaisedHere || isOfOwnWalk });
       if (isOfWatch(alert)) {
         ring();
       }
     }
   } catch {
-    // Ignore the error, because this function runs again every FIND_MS.
+    // Ignore the error, because this function runs again at each refresh.
   }
-}
-
-/**
- * Ask a walker whose arrival is overdue whether she is home. If she fell asleep now, the watch would raise the next alarm. Resolves to
- * whether she was asked.
- * @param {string} [code] The code that ended the alert. It ends the walk too.
- */
-async function offerArrival(code) {
-  if (!tracking.walk || !(Date.parse(tracking.watch?.expected_at) < now())) {
-    return false;
-  }
-  dialogById("help").close();
-  const buttons = [{ label: t("end_home"), value: "home", isMain: true }, { label: t("keep_walking") }];
-  if (await showDialog(t("help_resolved"), [make("p", {}, t("still_watched"))], buttons)) {
-    await endWalk(true, code);
-  }
-  return true;
 }
 
 /** @param {"cancel_sos" | "resolve_alert"} name */
@@ -261,7 +246,7 @@ async function end(name) {
   const said_at = new Date(Math.max(now(), Date.parse(alert.received_at) + 1 || 0)).toISOString();
   const code = inputById("cancel-code").value || undefined;
   say(byId("help-trouble"), "");
-  if (recall("hasCode") && !code) {
+  if (state.hasCode && !code) {
     openDialog();
     byId("cancel-code").focus();
     return;
@@ -276,12 +261,15 @@ async function end(name) {
   try {
     // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
     // code that is required to cancel. Only the server can check that code.
-    if (isUnconfirmed(alert) && !recall("hasCode")) {
+    if (isUnconfirmed(alert) && !state.hasCode) {
       await queuing;
       await outbox.withdrawSos(alert_id, said_at);
       show({ alert_id, state: "withdrawn" });
+      tellTabs(alert);
     } else {
       show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false, needsSignIn: false });
+      tellTabs(alert);
+      refreshAlerts();
       if (isOpen(alert)) {
         openDialog();
         say(byId("help-trouble"), t("help_goes_on"));
@@ -296,7 +284,7 @@ async function end(name) {
     openDialog();
   } catch (error) {
     if (error.code === "SR093") {
-      remember("hasCode", true);
+      take({ hasCode: true });
     }
     openDialog();
     say(byId("help-trouble"), error.isPassing ? t("help_not_ended") : reason(error));
@@ -317,8 +305,14 @@ function draw() {
   }
 }
 
-/** Hide the current alert and remove it from the browser's storage. This is called when the person signs out. */
-export const forgetAlert = () => show(null);
+/** An alert outlasts a session that somebody else has ended. The server shows it to no other person. @param {boolean} isGone */
+function forgetPerson(isGone) {
+  alert = alert && !isGone ? withoutPersonalData(alert) : null;
+  if (!alert) {
+    eraseDialog();
+  }
+  draw();
+}
 
 export async function beginHelp() {
   silenceWhile(isHiding);
@@ -337,7 +331,7 @@ export async function beginHelp() {
     dialogById("help").close();
     // She has read why her silent SOS failed, so the bar need not say so any longer.
     if (alert?.silent && !isHiding()) {
-      forgetAlert();
+      show(null);
     }
   };
   byId("nearby-close").onclick = () => dialogById("nearby").close();
@@ -347,16 +341,11 @@ export async function beginHelp() {
       await callForHelp(drill ? "drill" : silent ? "silent" : "sos");
     }
   };
-  let previous = null;
-  onPerson((who) => {
-    // The server would not show the previous person's alert, and the page would take that for its end.
-    if (who && previous && who !== previous) {
-      forgetAlert();
-      dialogById("help").close();
-    }
-    previous = who ?? previous;
-    return who && Promise.all([refreshHelp(), findAlert()]);
-  });
+  onPersonLeft(forgetPerson);
+  onState(["alerts"], findAlert);
+  onState(["contacts"], drawEmergencyLinks);
+  onRefresh(findAlert);
+  onAlertOfOtherTab(showNews);
   // Polling cannot confirm a queued SOS if the access token has expired, because only raise_sos accepts such a token.
   onSosSent(confirm);
   outbox.onOutcome(({ call, isFinal }) => {
@@ -369,8 +358,8 @@ export async function beginHelp() {
   beginAlertPositions(() => isOpen(alert) && !isUnconfirmed(alert) && alert.isHere && !alert.drill);
   let hadEnded = false;
   onTracking(() => {
-    if (tracking.watch?.state === "alarm" && alert?.alert_id !== tracking.watch.alert_id) {
-      findAlert();
+    if (tracking.watch?.state === "alarm" && !isOpen(alert) && alert?.alert_id !== tracking.watch.alert_id) {
+      refreshAlerts();
     }
     // Ending the walk does not end an open alert, so open the dialog, in which the walker can end the alert too.
     if (tracking.ended && !hadEnded && isOpen(alert) && !alert.silent) {
@@ -380,8 +369,6 @@ export async function beginHelp() {
   });
   setInterval(() => (isOpen(alert) || alert?.silent || dialogById("help").open) && draw(), 500);
   setInterval(poll, POLL_MS);
-  setInterval(() => document.hidden || findAlert(), FIND_MS);
-  document.addEventListener("visibilitychange", () => document.hidden || findAlert());
   currentCity().then(draw);
   const stored = await storedAlert();
   if (!alert && isFollowed(stored)) {

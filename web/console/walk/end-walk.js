@@ -6,14 +6,13 @@ import { person } from "../account/session.js";
 import { SafeRouteError } from "../shared/client.js";
 import { now } from "../shared/clock.js";
 import { showDialog } from "../shared/dialog.js";
-import { make, say } from "../shared/dom.js";
+import { dialogById, make, say } from "../shared/dom.js";
 import { metresBetween } from "../shared/geometry.js";
 import { outbox } from "../shared/outbox.js";
 import { lastFix } from "../shared/position.js";
-import { recall } from "../shared/preferences.js";
 import { read, remove } from "../shared/store.js";
 import { distance, reason, t } from "../shared/words.js";
-import { refreshHelp } from "../sos/emergency.js";
+import { refresh, state } from "../state/state.js";
 import { endWalk, refreshWatch, restoreWalk, tracking } from "./tracking.js";
 
 /** If the phone sees itself this near, her tap is no mistake, even if the server's last position is older. */
@@ -138,18 +137,35 @@ export async function askToEndWalk(arrived) {
     return true;
   }
   // The server judges by her last positions, and the codes may have been changed on another device.
-  const asked = Promise.all([refreshHelp(), outbox.flush().then(refreshWatch)]);
+  const asked = Promise.all([refresh(["my_alert_settings"]).catch(() => null), outbox.flush().then(refreshWatch)]);
   await Promise.race([asked, new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
   if (tracking.walk?.journey_id !== walk.journey_id) {
     return true;
   }
-  if (recall("hasCode") && !isPlainlyThere()) {
+  if (state.hasCode && !isPlainlyThere()) {
     return askForCode(walk, arrived, "");
   }
   if (arrived && !(await confirmsArrival(walk))) {
     return false;
   }
   await endWalk(arrived);
+  return true;
+}
+
+/**
+ * Ask a walker whose arrival is overdue whether she is home. If she fell asleep now, the watch would raise the next alarm. Resolves to
+ * whether she was asked.
+ * @param {string} [code] The code that ended the alert. It ends the walk too.
+ */
+export async function offerArrival(code) {
+  if (!tracking.walk || !(Date.parse(tracking.watch?.expected_at) < now())) {
+    return false;
+  }
+  dialogById("help").close();
+  const buttons = [{ label: t("end_home"), value: "home", isMain: true }, { label: t("keep_walking") }];
+  if (await showDialog(t("help_resolved"), [make("p", {}, t("still_watched"))], buttons)) {
+    await endWalk(true, code);
+  }
   return true;
 }
 

@@ -16,17 +16,20 @@ import { bestFix, lastFix } from "../shared/position.js";
 import { preference, recall, remember, setPreference } from "../shared/preferences.js";
 import { distance, language, minutes, t } from "../shared/words.js";
 import { isSilenced, mayMakeSound } from "../sos/silence.js";
+import { onState, state } from "../state/state.js";
 import { drawDeadline } from "./deadline.js";
 import { askToEndWalk } from "./end-walk.js";
 import { Guide } from "./guidance.js";
 import { lacksGuidance, maneuverIcon, maneuvers } from "./maneuvers.js";
 import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
-import { changeWalk, continueHere, onTracking, tracking } from "./tracking.js";
+import { changeWalk, onTracking, tracking } from "./tracking.js";
 import {
   beginRide,
   changeWatchBy,
+  continueHere,
   dropRoute,
   extendWalk,
+  isLinkWorking,
   minutesLeft,
   moveDeadline,
   replaceRoute,
@@ -34,7 +37,7 @@ import {
   shareWalk,
 } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
-import { invitedNames, walkTitle, watchState } from "./watch-state.js";
+import { walkTitle, watchState } from "./watch-state.js";
 
 const AT_DESTINATION_M = 30;
 const GUIDANCE_RETRY_MS = 30000;
@@ -154,7 +157,7 @@ function drawWatch(walk) {
   byId("continue").hidden = !walk.isElsewhere || !watch;
   const mayLackOptions = walk.to && !walk.isElsewhere && !optionsVersion() && recall("continuedWalk") === walk.journey_id;
   say(byId("way-no-options"), mayLackOptions ? t("options_elsewhere") : "");
-  byId("way-invite").hidden = watch?.would_tell.length !== 0 || invitedNames().length > 0;
+  byId("way-invite").hidden = watch?.would_tell.length !== 0 || state.invited.length > 0;
   byId("way-sign-in").hidden = failure?.status !== 401;
 }
 
@@ -283,6 +286,7 @@ async function toggleRide() {
 
 function hideLink() {
   byId("link-field").hidden = true;
+  inputById("link").value = "";
 }
 
 async function share() {
@@ -336,5 +340,6 @@ export function beginNavigation() {
     speak(shownNotice || (guide?.nextInWords ?? ""));
   };
   addEventListener("online", addGuidance);
+  onState(["shares"], () => isLinkWorking() || hideLink());
   onTracking(draw);
 }

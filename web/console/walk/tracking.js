@@ -5,7 +5,6 @@
 // A walk that began on another device is shown too, but this one sends no positions for it until she continues here. A computer left
 // open at home would otherwise make her arrive.
 
-import { onPerson } from "../account/account.js";
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
 import { now } from "../shared/clock.js";
@@ -14,6 +13,9 @@ import { isDue, noteFix, pointOf, whereAmI } from "../shared/position.js";
 import { remember } from "../shared/preferences.js";
 import { read, remove, write } from "../shared/store.js";
 import { followAfterEnd, rpcWithCode } from "../sos/codes.js";
+import { withoutRoute } from "../state/device.js";
+import { onPersonLeft } from "../state/person.js";
+import { onRefresh, tellTabs } from "../state/state.js";
 import { deadlineOf } from "./due.js";
 import { keepScreenOn } from "./screen.js";
 import { isOutdated, walkOf } from "./watched-walk.js";
@@ -32,12 +34,10 @@ import { isOutdated, walkOf } from "./watched-walk.js";
  * @property {WatchBy} [watchBy]
  * @property {string | null} [routeDeadline] A deadline that the page named for the route. She did not choose it, so a new route moves it.
  * @property {number} [startedAt] When she tapped Start, if she did so on this device.
- * @property {string} [link]
- * @property {boolean} [linkShowsRoute]
+ * @property {boolean} [isErased] Whether its route and destination were erased when her session ended.
  */
 
 const POLL_MS = 5000;
-const FIND_MS = 10000;
 const GOOD_ACCURACY_M = 70;
 /**
  * Request a position at least this often. Browsers report no positions while the phone stands still, and the server raises an alarm if it
@@ -72,7 +72,7 @@ export const tracking = {
   endedAlertId: "",
   /**
    * The walk that has just ended. With `isUnwatched`, only its watch has, because somebody else has closed the alarm.
-   * @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number, wasWatched: boolean, isUnwatched: boolean} | null}
+   * @type {{journey_id: string, isElsewhere?: boolean, at: number, wasWatched: boolean, isUnwatched: boolean} | null}
    */
   ended: null,
 };
@@ -111,6 +111,7 @@ function announce() {
 export async function changeWatch(name, given = {}) {
   const watch = await rpc(name, { journey_id: tracking.walk?.journey_id, ...given });
   writes++;
+  tellTabs();
   await takeWatch(watch);
 }
 
@@ -132,7 +133,7 @@ async function takeWatch(watch) {
     if (!watch.is_at_destination && ownWalk()) {
       await followAfterEnd(watch.ended_at);
     }
-    await finish(["arrived", "last_seen_at_destination"].includes(watch.reason), Date.parse(watch.ended_at));
+    await finish(Date.parse(watch.ended_at));
   } else {
     announce();
   }
@@ -191,12 +192,12 @@ const holdScreen = () => keepScreenOn(ownWalk() !== null && (ownWalk()?.watchBy 
 
 /** Show the route and destination that another tab or device has given to the walk. @param {any} watch */
 async function followRouteChange(watch) {
-  if (watch.route && watch === tracking.watch && isOutdated(tracking.walk, watch)) {
+  if (watch === tracking.watch && isOutdated(tracking.walk, watch)) {
     // Another tab has stored its directions. Those of another device are not known.
     const stored = await read("walk");
     const { to, line, route } = stored?.journey_id === watch.journey_id && !isOutdated(stored, watch) ? stored : await walkOf(watch);
     if (watch === tracking.watch) {
-      await changeWalk({ to, line, route });
+      await changeWalk({ to, line, route, isErased: false });
     }
   }
 }
@@ -243,7 +244,7 @@ export async function refreshWatch() {
     }
     // A 404 from our API means that the walk was deleted on another device, or that the server has refused its watch (SR094).
     if (error.status === 404 && error.code) {
-      await finish(false, now(), error.code !== "SR094");
+      await finish(now(), error.code !== "SR094");
       return;
     }
     tracking.failure = error;
@@ -264,17 +265,18 @@ function follow(walk, watch = null) {
   announce();
 }
 
-/** @param {boolean} hasArrived @param {number} at */
-async function finish(hasArrived, at, wasWatched = true) {
+/** @param {number} at */
+async function finish(at, wasWatched = true) {
   if (tracking.walk) {
     const { journey_id, isElsewhere } = tracking.walk;
-    tracking.ended = { journey_id, isElsewhere, hasArrived, at, wasWatched, isUnwatched: tracking.watch?.reason === "alert_closed" };
+    tracking.ended = { journey_id, isElsewhere, at, wasWatched, isUnwatched: tracking.watch?.reason === "alert_closed" };
     endedIds.add(journey_id);
     remember("deadline", null);
     follow(null);
     if (!isElsewhere) {
       await remove("walk");
     }
+    tellTabs();
   }
 }
 
@@ -282,6 +284,7 @@ async function finish(hasArrived, at, wasWatched = true) {
 export async function takeUp(walk, watch) {
   if (!walk.isElsewhere) {
     await write("walk", walk);
+    tellTabs();
   }
   tracking.ended = null;
   follow(walk);
@@ -305,13 +308,6 @@ export async function findWalkElsewhere() {
   if (walk?.person === me && !tracking.walk) {
     await takeUp({ ...walk, isElsewhere: true }, watch);
   }
-}
-
-/** Take a walk over from another device, which stops sending positions at its next poll. */
-export async function continueHere() {
-  const device_id = (await read("device")) ?? crypto.randomUUID();
-  await write("device", device_id);
-  await changeWatch("continue_walk", { device_id }).finally(refreshWatch);
 }
 
 /**
@@ -342,7 +338,7 @@ export async function endWalk(arrived, code, walk = tracking.walk) {
     await outbox.add("end_journey", given, { walk });
   }
   if (walk?.journey_id === tracking.walk?.journey_id) {
-    await finish(arrived, now());
+    await finish(now());
   }
   outbox.flush().then(announce);
 }
@@ -374,10 +370,11 @@ async function resume() {
 }
 
 export function beginTracking() {
-  onPerson(resume);
-  document.addEventListener("visibilitychange", () => document.hidden || resume());
-  setInterval(() => document.hidden || tracking.walk || resume(), FIND_MS);
-  addEventListener("online", refreshWatch);
+  onPersonLeft((isGone) => {
+    tracking.ended = null;
+    follow(ownWalk() && !isGone ? withoutRoute(ownWalk()) : null);
+  });
+  onRefresh((isRoutine) => (isRoutine && tracking.walk) || resume());
   navigator.serviceWorker?.addEventListener("message", refreshWatch);
   setInterval(async () => {
     if (!isPolling) {

@@ -14,6 +14,7 @@ import { lastFix, whereAmI } from "../shared/position.js";
 import { read } from "../shared/store.js";
 import { clock, t } from "../shared/words.js";
 import { callForHelp } from "../sos/help.js";
+import { onPersonLeft } from "../state/person.js";
 import { beginNavigation, followWalker, proposeDestination } from "./navigation.js";
 import { showHelpNearby } from "./nearby.js";
 import { onTracking, tracking } from "./tracking.js";
@@ -21,6 +22,7 @@ import { onTracking, tracking } from "./tracking.js";
 const PAIR = "(-?\\d+(?:\\.\\d+)?),(-?\\d+(?:\\.\\d+)?)";
 /** The cities are offered after this long without a position, because the browser's question may stay unanswered. */
 const LOCATING_MS = 2000;
+const ARRIVALS = ["arrived", "last_seen_at_destination"];
 
 let wasWalking = false;
 
@@ -67,17 +69,18 @@ async function drawEnded() {
     byId("ended").className = "state";
     return;
   }
-  const outcome = ended ? t(ended.hasArrived ? "arrived_at" : "walk_ended", { time: clock(ended.at) }) : "";
+  const outcome = ended ? t("walk_ended", { time: clock(ended.at) }) : "";
   const problem = isWaiting ? t("end_not_sent") : ended?.wasWatched === false ? t("never_watched") : "";
   say(byId("ended"), problem || outcome);
   byId("ended").className = problem ? "state" : "state fine";
   if (isWaiting) {
     setTimeout(drawEnded, 1000);
-  } else if (ended) {
+  } else if (ended?.wasWatched) {
     const watch = await rpc("my_watch", { journey_id: ended.journey_id }).catch(() => null);
-    if (watch?.told && ended === tracking.ended) {
-      const end = watch.told === "ended_away" ? t("walk_ended", { time: clock(ended.at) }) : outcome;
-      byId("ended").textContent = `${end} ${t(`told_${watch.told}`)}`;
+    if (watch && ended === tracking.ended) {
+      // Her tap alone is no arrival. The server knows where she was last seen.
+      const end = ARRIVALS.includes(watch.reason) ? t("arrived_at", { time: clock(ended.at) }) : outcome;
+      say(byId("ended"), watch.told ? `${end} ${t(`told_${watch.told}`)}` : end);
     }
   }
 }
@@ -120,6 +123,7 @@ async function showWalker(moves) {
 
 begin();
 onTracking(drawSheet);
+onPersonLeft(drawEnded);
 beginNavigation();
 beginPlan();
 followLink();

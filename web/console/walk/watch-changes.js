@@ -5,6 +5,9 @@ import { personalLink } from "../account/own-account.js";
 import { rpc } from "../shared/call.js";
 import { now } from "../shared/clock.js";
 import { outbox } from "../shared/outbox.js";
+import { recall, remember } from "../shared/preferences.js";
+import { read, write } from "../shared/store.js";
+import { change, refresh, state } from "../state/state.js";
 import { deadline } from "./deadline.js";
 import { changeWalk, changeWatch, refreshWatch, tracking } from "./tracking.js";
 
@@ -96,12 +99,22 @@ export async function changeWatchBy(watchBy) {
   await changeWalk({ watchBy });
 }
 
-/** Return a link by which a friend follows the walk. The last link is reused if `showRoute` is unchanged. @param {boolean} showRoute */
+/** Take a walk over from another device, which stops sending positions at its next poll. */
+export async function continueHere() {
+  const device_id = (await read("device")) ?? crypto.randomUUID();
+  await write("device", device_id);
+  await changeWatch("continue_walk", { device_id }).finally(refreshWatch);
+}
+
+/** Return whether the server still lists the link that Share has given out last. */
+export const isLinkWorking = () => state.shares.some(({ share_id }) => share_id === recall("share")?.share_id);
+
+/** Return a link by which a friend follows the walk. The last one is reused while it works and shows the same. @param {boolean} showRoute */
 export async function shareWalk(showRoute) {
-  const { walk } = tracking;
-  if (!walk?.link || Boolean(walk.linkShowsRoute) !== showRoute) {
-    const { link } = await rpc("share_journey", { journey_id: walk?.journey_id, show_route: showRoute });
-    await changeWalk({ link: await personalLink(link), linkShowsRoute: showRoute });
-  }
-  return tracking.walk?.link ?? "";
+  const journey_id = tracking.walk?.journey_id;
+  const fits = recall("share")?.journey_id === journey_id && recall("share").show_route === showRoute;
+  await refresh(fits ? ["who_can_see_me"] : []);
+  const share = fits && isLinkWorking() ? recall("share") : await change("share_journey", { journey_id, show_route: showRoute });
+  remember("share", share);
+  return personalLink(share.link);
 }

@@ -5,8 +5,8 @@
 import { unreachableText } from "../account/unreachable.js";
 import { isHome } from "../plan/saved-places.js";
 import { now } from "../shared/clock.js";
-import { recall } from "../shared/preferences.js";
 import { ago, list, t } from "../shared/words.js";
+import { state } from "../state/state.js";
 import { deadline } from "./deadline.js";
 import { screenProblem } from "./screen.js";
 import { tracking } from "./tracking.js";
@@ -15,27 +15,24 @@ import { tracking } from "./tracking.js";
 const STALE_MS = 120000;
 
 /** @param {import("./tracking.js").Walk} walk */
-export function walkTitle({ to }) {
+export function walkTitle({ to, isErased }) {
   const way = tracking.watch?.is_riding ? "riding" : "walking";
   const hasRunOut = tracking.watch?.reason === "overdue" || Date.parse(deadline() ?? "") < now();
   if (!to && way === "walking" && hasRunOut) {
     return t("timer_over");
   }
   if (!to?.name) {
-    return t(to || way === "riding" ? way : "timer_running");
+    return t(to || isErased || way === "riding" ? way : "timer_running");
   }
   return isHome(to) ? t(`${way}_home`) : t(`${way}_to`, { place: to.name });
 }
-
-/** Return the names of the contacts who have not answered their invitation. @returns {string[]} */
-export const invitedNames = () => recall("invited") ?? [];
 
 /** Return a sentence that names the contacts who would be alerted. @param {{name: string}[]} contacts */
 export function whoIsTold(contacts) {
   if (contacts.length) {
     return t("will_tell", { names: list(contacts.map(({ name }) => name)) });
   }
-  return invitedNames().length ? t("tell_invited", { names: list(invitedNames()) }) : t("tell_nobody");
+  return state.invited.length ? t("tell_invited", { names: list(state.invited) }) : t("tell_nobody");
 }
 
 /** @returns {{text: string, isFine: boolean}} */

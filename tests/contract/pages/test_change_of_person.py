@@ -1,0 +1,108 @@
+"""What a phone keeps, and what it erases, when its person changes."""
+
+import asyncio
+import json
+
+import httpx
+from playwright.async_api import Page, expect
+
+from tests.contract.pages.steps import HOME, SOS, START, alerts, of_watch, settle_in, wake
+from tests.contract.people.person import PASSWORD, Person
+from tests.support.console import EVERYTHING_STORED, Phone, sign_in_by_dialog
+from tests.support.served_town import Town
+from tests.support.waiting import eventually
+from tests.support.walks import Walk
+
+REFUGE = [{"name": "Mill Lane", "lon": -77.02, "lat": 38.91, "radius_m": 50}]
+HERS = ("Mum", "Zoë", "+4420", "Mill Lane", str(HOME[0]), str(START[0]))
+SHOWN = """() => document.body.innerText + document.getElementById("people")?.textContent
+  + [...document.querySelectorAll("input")].map(({value}) => value)"""
+
+
+def new_account(town: Town) -> tuple[str, dict[str, str]]:
+    """Return the phone number of a new account, and the tokens of its session on a laptop."""
+    with httpx.Client(base_url=town.api.url) as client:
+        person = Person(client, town.database)
+        return person.phone, person.sign_up()
+
+
+async def move_in(town: Town, phone: Phone) -> tuple[str, dict[str, str]]:
+    """Sign in on /walk with a home and a contact. Return her number and her laptop's headers."""
+    number, tokens = new_account(town)
+    phone.walker = Walk(person=tokens["user_id"])
+    settle_in(town, phone.walker)
+    await phone.page.goto(f"{phone.url}/walk")
+    await phone.page.evaluate("all => localStorage['saferoute.keepAway'] = all", json.dumps(REFUGE))
+    await sign_in_by_dialog(phone.page, number, PASSWORD)
+    await expect(phone.button("Home")).to_be_visible()
+    return number, {"Authorization": f"Bearer {tokens['access_token']}"}
+
+
+async def left_over(page: Page) -> list[str]:
+    found = await page.evaluate(SHOWN) + await page.evaluate(EVERYTHING_STORED)
+    return [word for word in HERS if word in found]
+
+
+async def test_a_session_that_is_ended_from_afar_leaves_only_that_a_walk_runs(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    await phone.move(*START)
+    number, laptop = await move_in(town, phone)
+    assert "Mill Lane" in await left_over(page), "signing in keeps what she has set as a guest"
+    await page.evaluate("localStorage['saferoute.watchBy'] = '\"time\"'")
+    await phone.tap("Home")
+    await expect(phone.button("Start")).to_be_enabled()
+    await phone.tap("Start")
+    await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
+    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "located_at"))
+    await phone.move(0.5, 0.5)
+
+    httpx.delete(f"{town.api.url}/auth/sessions", headers=laptop).raise_for_status()
+    await wake(page)
+    await expect(page.locator("#watch-state")).to_contain_text("You are signed out")
+    await expect(page.locator("#account")).to_have_text("Sign in")
+    await expect(page.locator("#way-to")).to_have_text("Your walk")
+    assert await left_over(page) == []
+
+    await page.reload()
+    await expect(page.locator("#watch-state")).to_contain_text("You are signed out")
+    await sign_in_by_dialog(page, number, PASSWORD)
+    await expect(page.locator("#way-to")).to_contain_text("home")
+
+
+async def test_the_next_person_sees_nothing_of_hers_and_gets_his_language(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    await move_in(town, phone)
+    await page.goto(f"{phone.url}/contacts")
+    await expect(page.locator("#from-name")).to_have_value("Zoë")
+    await phone.tap("Sign out")
+    await phone.tap("Sign out")
+    await expect(page.locator("#account")).to_have_text("Sign in")
+    number, tokens = new_account(town)
+    german = "update core.users set language = 'de' where user_id = %s"
+    town.database.execute(german, [tokens["user_id"]])
+    await sign_in_by_dialog(page, number, PASSWORD)
+    await expect(page.locator("#account")).to_have_text("Abmelden")
+    await expect(page.locator("#seen")).to_contain_text("Niemand")
+    assert await left_over(page) == []
+    await page.reload()
+    await expect(page.locator("#account")).to_have_text("Abmelden")
+
+
+async def test_a_queued_sos_outlasts_the_end_of_her_session(town: Town, phone: Phone) -> None:
+    page = phone.page
+    _, laptop = await move_in(town, phone)
+    await page.route("**/rpc/raise_sos", lambda route: route.abort())
+    await page.add_init_script("delete Navigator.prototype.serviceWorker")
+    await page.reload()
+    await phone.tap(SOS)
+    await expect(page.locator("#help-state")).to_contain_text("confirm that anybody")
+    httpx.delete(f"{town.api.url}/auth/sessions", headers=laptop).raise_for_status()
+    await expect(page.locator("#account")).to_have_text("Sign in")
+    await page.reload()
+    await expect(phone.button("Home")).to_be_hidden()
+    await page.unroute("**/rpc/raise_sos")
+    await asyncio.to_thread(eventually, lambda: alerts(town, phone))

@@ -1,0 +1,194 @@
+"""Whatever she does in two tabs and on a laptop, every page agrees with the server."""
+
+import random
+from dataclasses import dataclass
+
+import httpx
+from playwright.async_api import Page, expect
+
+from tests.contract.pages.steps import START, TIMER, end_alert, settle_in, wake
+from tests.contract.people.person import PASSWORD, Person
+from tests.support.console import Phone, sign_in_by_dialog
+from tests.support.served_town import Town
+from tests.support.walks import Walk
+
+SEED, ROUNDS = 1, 3
+# The polls of every ten seconds are off, so that a page must follow a change when it happens.
+PREPARE = """{
+  const every = setInterval;
+  window.setInterval = (work, ms) => (ms === 10000 ? 0 : every(work, ms));
+  localStorage["saferoute.countdown"] = 0;
+}"""
+IS_SILENT = "select bool_or(is_silent) from core.alerts where user_id = %s and ended_at is null"
+LINK_WORKS = """
+select count(*) from core.journey_shares
+where digest = sha256(convert_to(%s, 'UTF8')) and revoked_at is null
+"""
+EVERYTHING = "document.querySelector('main').textContent + JSON.stringify(localStorage)"
+OPEN_DIALOG = "dialog[open]"
+
+
+@dataclass
+class Evening:
+    """A walker's phone with /walk and /contacts in two tabs, and her laptop with /contacts."""
+
+    town: Town
+    phone: Phone
+    contacts: Page
+    laptop: Page
+    address: str
+    chance: random.Random
+
+    @property
+    def tabs(self) -> list[Page]:
+        return [self.phone.page, self.contacts]
+
+    @property
+    def pages(self) -> list[Page]:
+        return [*self.tabs, self.laptop]
+
+    def ask(self, function: str):
+        return self.town.call(function, self.phone.walker)
+
+    def is_silent(self) -> bool | None:
+        """Return whether her open alert is silent, or None if she has none."""
+        return self.town.one(IS_SILENT, self.phone.walker.person)
+
+    async def return_to(self, *pages: Page) -> None:
+        for page in pages:
+            await wake(page)
+
+    async def return_to_other_device(self, used: Page) -> None:
+        await self.return_to(*(self.tabs if used is self.laptop else [self.laptop]))
+
+    async def sign_in(self, page: Page) -> None:
+        await sign_in_by_dialog(page, self.address, PASSWORD)
+
+    async def start(self) -> None:
+        if not self.ask("my_watches"):
+            await self.phone.button(TIMER).press("Enter")
+            await self.phone.page.get_by_label("Minutes from now").wait_for()
+            await self.phone.button("Start").press("Enter")
+            await expect(self.phone.page.locator("#watch-times")).to_be_visible()
+            await self.return_to(self.laptop)
+
+    async def share(self) -> None:
+        await self.start()
+        button = self.phone.page.locator("#share")
+        await button.press("Enter")
+        await expect(button).not_to_have_attribute("aria-disabled", "true")
+        await expect(self.phone.page.locator("#link")).to_be_visible()
+        await self.return_to(self.laptop)
+
+    async def revoke(self) -> None:
+        await self.share()
+        await self.assert_agreement()
+        page = self.chance.choice([self.contacts, self.laptop])
+        async with page.expect_response("**/revoke_share"):
+            await page.locator("#links button").first.press("Enter")
+        await self.return_to_other_device(page)
+
+    async def press(self, button: str) -> Page:
+        page = self.chance.choice(self.pages)
+        async with page.expect_response("**/raise_sos"):
+            await page.press(button, "Enter")
+        await self.return_to_other_device(page)
+        return page
+
+    async def sos(self) -> None:
+        was_silent = self.is_silent()
+        page = await self.press("#sos")
+        assert self.is_silent() or not was_silent
+        await page.locator("#help-close").press("Enter")
+
+    async def silent_sos(self) -> None:
+        await self.press("#silent-sos")
+        assert self.is_silent()
+
+    async def close_by_contact(self) -> None:
+        if self.is_silent() is not None:
+            end_alert(self.town, self.phone.walker, "resolved", "contact")
+            await self.return_to(*self.pages)
+
+    async def say_safe(self) -> None:
+        self.ask("end_all_alerts")
+        await self.return_to(*self.pages)
+
+    async def go_offline(self) -> None:
+        """While the phone has no network, her links are revoked and a tracker raises an SOS."""
+        await self.contacts.context.set_offline(True)
+        for share in self.ask("who_can_see_me")["shares"]:
+            self.town.call("revoke_share", self.phone.walker, share_id=share["share_id"])
+        self.town.call("raise_sos", self.phone.walker, silent=self.chance.random() < 0.5)
+        await expect(self.contacts.locator("#seen")).not_to_contain_text("Nobody")
+        await self.contacts.context.set_offline(False)
+        await self.return_to(self.laptop)
+
+    async def reload(self) -> None:
+        await self.chance.choice(self.pages).reload()
+
+    async def sign_out(self) -> None:
+        page = self.chance.choice(self.tabs)
+        questions = {
+            "Sign out": self.ask("who_can_see_me")["alerts"],
+            "End the walk and sign out": self.ask("my_watches"),
+        }
+        await page.press("#account", "Enter")
+        for answer in (answer for answer, is_asked in questions.items() if is_asked):
+            dialog = page.locator(f"{OPEN_DIALOG}:not(#help)")
+            await dialog.get_by_role("button", name=answer, exact=True).press("Enter")
+        for tab in self.tabs:
+            await expect(tab.locator("#account")).to_have_text("Sign in")
+            await expect(tab.locator(f"#alert-bar:visible, {OPEN_DIALOG}")).to_have_count(0)
+            left = await tab.evaluate(EVERYTHING)
+            assert [word for word in ("Mum", "+44", '"Home"', "alert_id") if word in left] == []
+        await self.sign_in(self.chance.choice(self.tabs))
+        await self.return_to(self.laptop)
+
+    async def assert_agreement(self) -> None:
+        walk, seen = self.phone.page, self.ask("who_can_see_me")
+        is_walking = bool(self.ask("my_watches"))
+        for page in self.pages:
+            await expect(page.locator("#account")).to_have_text("Sign out")
+            await expect(page.locator("#alert-bar")).to_be_visible(visible=bool(seen["alerts"]))
+            if self.is_silent():
+                await expect(page.locator(OPEN_DIALOG)).to_have_count(0)
+            # The end of an alert is announced in a dialog, which she closes.
+            await page.evaluate("document.getElementById('help').close()")
+        await expect(walk.locator("#under-way")).to_be_visible(visible=is_walking)
+        for page in (self.contacts, self.laptop):
+            bar = page.locator("#walk-bar:visible", has_text="Timer")
+            await expect(bar).to_have_count(int(is_walking))
+            await expect(page.locator("#links li")).to_have_count(len(seen["shares"]))
+            who = "An alert" if seen["alerts"] else "Anyone" if seen["shares"] else "Nobody"
+            await expect(page.locator("#seen")).to_contain_text(who)
+        token = (await walk.input_value("#link")).partition("#")[2].partition("&")[0]
+        if not self.town.one(LINK_WORKS, token):
+            await expect(walk.locator("#link")).to_be_hidden()
+
+
+async def test_every_page_agrees_with_the_server(town: Town, phone: Phone, other: Phone) -> None:
+    with httpx.Client(base_url=town.api.url) as client:
+        her = Person(client, town.database)
+        phone.walker = Walk(person=her.sign_up()["user_id"])
+    settle_in(town, phone.walker)
+    for device in (phone, other):
+        await device.page.context.add_init_script(PREPARE)
+        await device.move(*START)
+    contacts, chance = await phone.page.context.new_page(), random.Random(SEED)
+    evening = Evening(town, phone, contacts, other.page, her.phone, chance)
+    for page, path in zip(evening.pages, ("walk", "contacts", "contacts"), strict=True):
+        await page.goto(f"{phone.url}/{path}")
+    await evening.sign_in(phone.page)
+    await evening.sign_in(other.page)
+
+    steps = [
+        *(evening.start, evening.share, evening.revoke, evening.sos, evening.silent_sos),
+        *(evening.close_by_contact, evening.say_safe, evening.go_offline, evening.reload),
+        evening.sign_out,
+    ]
+    for _ in range(ROUNDS):
+        for step in chance.sample(steps, len(steps)):
+            print(step.__name__)
+            await step()
+            await evening.assert_agreement()

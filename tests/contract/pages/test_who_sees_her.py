@@ -1,0 +1,97 @@
+"""The console says truly who can see her, and keeps them informed."""
+
+from urllib.parse import unquote
+
+import pytest
+from playwright.async_api import expect
+
+from tests.contract.pages.steps import ALARM_LINK, SOS, START, assert_followed, settle_in, wake
+from tests.support.console import Phone
+from tests.support.served_town import Town
+
+NO_GPS = "Geolocation.prototype.getCurrentPosition = Geolocation.prototype.watchPosition = () => 0"
+
+
+@pytest.mark.parametrize(("path", "button"), [("contacts", "Remove"), ("safety", "Remove access")])
+async def test_a_removal_during_an_alert_asks_for_her_code(
+    town: Town, phone: Phone, path: str, button: str
+) -> None:
+    page = phone.page
+    number = settle_in(town, phone.walker)
+    town.call("set_alert_settings", phone.walker, cancel_code="1234")
+    town.call("raise_sos", phone.walker)
+    link = town.one(ALARM_LINK, number)
+    await phone.sign_in()
+    await page.goto(f"{phone.url}/{path}")
+    await page.get_by_role("button", name="Remove: Mum").click()
+    await expect(page.get_by_role("dialog")).to_contain_text("unless you enter your code")
+    await phone.check(f"remove-during-alert-{path}")
+    await page.get_by_role("dialog").get_by_label("Your code").fill("1234")
+    await phone.button(button).click()
+    await expect(page.get_by_role("button", name="Remove: Mum")).to_be_hidden()
+    await expect(page.get_by_role("dialog")).to_be_hidden()
+    seen = await page.request.post(
+        town.api.rpc("alert_by_link"), data={"token": link.partition("#")[2]}
+    )
+    assert (await seen.json())["code"] == "SR054"
+
+
+@pytest.mark.parametrize(
+    ("silent", "statement"), [(False, "remove without the right code"), (True, "Nobody can see")]
+)
+async def test_a_removal_without_the_code_promises_nothing_unless_the_alert_is_silent(
+    town: Town, phone: Phone, silent: bool, statement: str
+) -> None:
+    page = phone.page
+    settle_in(town, phone.walker)
+    town.call("set_alert_settings", phone.walker, cancel_code="1234")
+    town.call("raise_sos", phone.walker, silent=silent)
+    await phone.sign_in()
+    await page.goto(f"{phone.url}/contacts")
+    await page.get_by_role("button", name="Remove: Mum").click()
+    await expect(phone.page.get_by_role("dialog")).to_contain_text("Remove Mum?")
+    field = page.get_by_role("dialog").get_by_label("Your code")
+    await expect(field).to_have_count(0 if silent else 1)
+    await phone.button("Remove").click()
+    await expect(page.locator("#nobody")).to_be_visible()
+    await expect(page.locator("#seen")).to_contain_text(statement)
+
+
+async def test_a_reopened_alert_gets_her_positions(town: Town, phone: Phone) -> None:
+    page = phone.page
+    number = settle_in(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await page.evaluate("localStorage['saferoute.countdown'] = 0")
+    async with page.expect_response("**/raise_sos"):
+        await phone.tap(SOS)
+    token = town.one(ALARM_LINK, number).partition("#")[2]
+    town.one("select api.resolve_by_link(%s, news => 1)", token)
+    await expect(page.locator("#alert-bar")).to_be_hidden()
+    await page.reload()
+    town.one("select api.resume_by_link(%s)", token)
+    await wake(page)
+    await expect(page.locator("#alert-bar")).to_be_visible()
+    await assert_followed(town, phone, 38.9011)
+
+
+async def test_the_offline_text_has_the_position_of_an_earlier_page(
+    town: Town, phone: Phone
+) -> None:
+    page, text = phone.page, phone.page.locator("#help-text")
+    number = settle_in(town, phone.walker)
+    await phone.sign_in()
+    await expect(phone.button("Home")).to_be_visible()
+    assert "does not know my position" in unquote(await text.get_attribute("href"))
+    await phone.move(*START)
+    await page.reload()
+    await page.wait_for_function("() => localStorage['saferoute.position']")
+    await page.add_init_script(NO_GPS)
+    await page.goto(f"{phone.url}/contacts")
+    await expect(page.locator("#people")).to_contain_text("Mum")
+    await page.context.set_offline(True)
+    await phone.tap(SOS)
+    await expect(text).to_be_visible()
+    message = unquote(await text.get_attribute("href"))
+    assert number in message
+    assert "(just now): 38.90000,-77.03400" in message

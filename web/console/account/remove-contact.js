@@ -1,0 +1,38 @@
+// @ts-check
+// Remove a contact. An open alert keeps its contacts unless the server gets her cancel code, because somebody else may hold the phone.
+
+import { make } from "../shared/dom.js";
+import { t } from "../shared/words.js";
+import { rpcWithCode } from "../sos/codes.js";
+import { noteChange, refresh, state, take } from "../state/state.js";
+
+/** The question waits at most this long to learn of a new alert or code. */
+const WAIT_MS = 1500;
+
+/** It is false during a silent alert, which the server does not list. */
+export const removalNeedsCode = () => state.hasCode && state.alerts.some(({ drill }) => !drill);
+
+/**
+ * Prepare the removal of a contact. `fields` ask for her code if it is needed, and are otherwise empty.
+ * @param {string} contact_id
+ * @param {string} name
+ * @returns {Promise<{fields: HTMLElement[], remove: () => Promise<void>}>}
+ */
+export async function prepareRemoval(contact_id, name) {
+  const asked = refresh(["who_can_see_me", "my_alert_settings"]).catch(() => null);
+  await Promise.race([asked, new Promise((resolve) => setTimeout(resolve, WAIT_MS))]);
+  const code = make("input", { type: "password", inputmode: "numeric", maxlength: 8, autocomplete: "off" });
+  const fields = [
+    make("p", { class: "note" }, t("remove_needs_code", { name })),
+    make("label", {}, make("span", {}, t("cancel_code")), code),
+  ];
+  return {
+    fields: removalNeedsCode() ? fields : [],
+    remove: async () => {
+      await rpcWithCode("remove_contact", { contact_id, code: code.value.trim() || undefined });
+      // "Text my contacts" must not reach somebody who was removed, even if the refresh fails.
+      take({ contacts: null });
+      await noteChange();
+    },
+  };
+}
