@@ -166,20 +166,29 @@ async function catchUp(isRoutine = false) {
   }
 }
 
+/** @param {{person: string | null, alert?: any}} message */
+async function hearTab({ person, alert }) {
+  await followPerson();
+  if (alert && person === ownerId()) {
+    for (const listener of alertListeners) {
+      listener(alert);
+    }
+  }
+  await catchUp();
+}
+
 export function beginState() {
   onPersonLeft((isGone) => show({ ...nothing(), hasCode: !isGone && state.hasCode }));
   onPerson((person) => {
     show({ person });
     follow(false);
   });
-  tabs = new BroadcastChannel("saferoute");
-  tabs.onmessage = async ({ data }) => {
-    await followPerson();
-    for (const listener of data.alert && data.person === ownerId() ? alertListeners : []) {
-      listener(data.alert);
-    }
-    await catchUp();
-  };
+  try {
+    tabs = new BroadcastChannel("saferoute");
+    tabs.onmessage = ({ data }) => hearTab(data);
+  } catch {
+    // A browser that forbids storage may forbid the channel too. Each tab then catches up when it returns.
+  }
   api.auth.onEnded(followPerson);
   api.outbox.onOutcome(({ call, isFinal }) => {
     if (isFinal && !call.given.points) {
