@@ -47,14 +47,14 @@ export async function signOutNow() {
 
 /** Empty the page of what the previous person has typed or been shown. Her alert's dialog is left to help.js. */
 function erasePage() {
-  for (const form of document.querySelectorAll("main form")) {
+  for (const dialog of document.querySelectorAll("dialog[open]:not(#help, #sign-in)")) {
+    /** @type {HTMLDialogElement} */ (dialog).close("");
+  }
+  for (const form of document.querySelectorAll("main form, dialog:not([open]) form")) {
     /** @type {HTMLFormElement} */ (form).reset();
   }
   for (const element of document.querySelectorAll("[data-personal]")) {
     element.replaceChildren();
-  }
-  for (const dialog of document.querySelectorAll("dialog[open]:not(#help, #sign-in)")) {
-    /** @type {HTMLDialogElement} */ (dialog).close("");
   }
 }
 
