@@ -6,7 +6,7 @@ import json
 import httpx
 from playwright.async_api import Page, expect
 
-from tests.contract.pages.steps import HOME, SOS, START, alerts, of_watch, settle_in, wake
+from tests.contract.pages.steps import HOME, SOS, START, alerts, settle_in, wake
 from tests.contract.people.person import PASSWORD, Person
 from tests.support.console import EVERYTHING_STORED, Phone, sign_in_by_dialog
 from tests.support.served_town import Town
@@ -15,6 +15,7 @@ from tests.support.walks import Walk
 
 REFUGE = [{"name": "Mill Lane", "lon": -77.02, "lat": 38.91, "radius_m": 50}]
 HERS = ("Mum", "Zoë", "+4420", "Mill Lane", str(HOME[0]), str(START[0]))
+POINTS = "select count(*) from core.journey_points where user_id = %s"
 SHOWN = """() => document.body.innerText + document.getElementById("people")?.textContent
   + [...document.querySelectorAll("input")].map(({value}) => value)"""
 
@@ -55,7 +56,7 @@ async def test_a_session_that_is_ended_from_afar_leaves_only_that_a_walk_runs(
     await expect(phone.button("Start")).to_be_enabled()
     await phone.tap("Start")
     await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
-    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "located_at"))
+    await asyncio.to_thread(eventually, lambda: town.one(POINTS, phone.walker.person))
     await phone.move(0.5, 0.5)
 
     httpx.delete(f"{town.api.url}/auth/sessions", headers=laptop).raise_for_status()
