@@ -194,7 +194,7 @@ async def test_arriving_far_from_home_asks_although_she_has_stood_still(town: To
     await expect(page.locator("dialog[open], #ended:visible")).to_be_visible()
     assert await phone.button("Keep walking").is_visible()
     await phone.tap("End the walk anyway")
-    await expect(page.locator("#ended")).to_contain_text("You arrived at")
+    await expect(page.locator("#ended")).to_contain_text("Your walk ended at")
 
 
 async def test_the_link_asks_before_it_ends_a_walk_far_from_home(town: Town, phone: Phone):

@@ -129,7 +129,7 @@ def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone: WebKi
     phone.tap("I’ve arrived")
     phone.sees(DIALOG, "from your destination")
     phone.tap("End the walk anyway")
-    phone.sees("#ended", "You arrived at")
+    phone.sees("#ended", "Your walk ended at")
     phone.check("first-6-arrived")
     eventually(lambda: of_watch(town, phone, "reason") == "journey_ended")
 
