@@ -5,6 +5,7 @@ import { centreOf, currentCity } from "../shared/city.js";
 import { now } from "../shared/clock.js";
 import { byId, make, say } from "../shared/dom.js";
 import { begin, onPerson, reason, signedIn } from "../shared/frame.js";
+import { onPersonLeft } from "../state/person.js";
 import { openMap } from "../map/map.js";
 import { beginModerating } from "./moderate.js";
 import { PlaceField, whereAmI } from "../plan/places.js";
@@ -112,6 +113,10 @@ beginModerating((at) => {
 });
 byId("at").value = local(now());
 const opening = openMap(byId("map"), { label: t("map_label"), city: city?.name, bounds: city?.bounds, centre: city?.centre, onclick: (at) => place.setPoint(at) }).catch(() => null);
+onPersonLeft(() => {
+  byId("at").value = local(now());
+  place.set(null);
+});
 onPerson((person) => {
   drawMine([]);
   if (person) {
