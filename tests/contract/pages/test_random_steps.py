@@ -24,6 +24,11 @@ LINK_WORKS = """
 select count(*) from core.journey_shares
 where digest = sha256(convert_to(%s, 'UTF8')) and revoked_at is null
 """
+# No worker runs here. After a minute, the page would rightly say that the SOS has reached nobody.
+SEND_MESSAGES = """
+update core.alert_deliveries set state = 'sent', sent_at = now()
+where user_id = %s and state = 'queued' and due_at <= now()
+"""
 EVERYTHING = "document.querySelector('main').textContent + JSON.stringify(localStorage)"
 OPEN_DIALOG = "dialog[open]"
 
@@ -146,6 +151,7 @@ class Evening:
         await self.return_to(self.laptop)
 
     async def assert_agreement(self) -> None:
+        self.town.database.execute(SEND_MESSAGES, [self.phone.walker.person])
         walk, seen = self.phone.page, self.ask("who_can_see_me")
         is_walking = bool(self.ask("my_watches"))
         for page in self.pages:
