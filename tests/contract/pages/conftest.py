@@ -82,12 +82,20 @@ async def browser(request: pytest.FixtureRequest) -> AsyncIterator[Browser]:
 
 
 @pytest.fixture
-async def page(browser: Browser, town: Town, request: pytest.FixtureRequest) -> AsyncIterator[Page]:
-    """Yield a page in Delhi's time zone. Fail on a script error or a request to another host.
+def time_zone() -> str:
+    """The browser's time zone, which is far from the town's unless a test passes another."""
+    return "Asia/Kolkata"
+
+
+@pytest.fixture
+async def page(
+    browser: Browser, town: Town, time_zone: str, request: pytest.FixtureRequest
+) -> AsyncIterator[Page]:
+    """Yield a page. Fail on a script error or a request to another host.
 
     Drawing the map without a graphics card takes seconds, so it needs the mark `webgl`.
     """
-    context = await browser.new_context(locale="en-GB", timezone_id="Asia/Kolkata")
+    context = await browser.new_context(locale="en-GB", timezone_id=time_zone)
     if not request.node.get_closest_marker("webgl"):
         await context.add_init_script(ONLY_2D)
     await context.add_init_script(STAY_OFFLINE)

@@ -131,6 +131,7 @@ async def test_a_user_changes_language_exports_and_deletes_the_account(
     ("country", "typed", "stored"),
     [("US", "(202) 555-0143", "+12025550143"), ("GB", "020 7946 0555", "+442079460555")],
 )
+@pytest.mark.parametrize("time_zone", ["Asia/Tokyo"])
 async def test_sign_up_accepts_a_phone_number_without_a_country_code(
     town: Town, page: Page, request: pytest.FixtureRequest, country: str, typed: str, stored: str
 ) -> None:
@@ -151,6 +152,7 @@ async def test_sign_up_accepts_a_phone_number_without_a_country_code(
     assert town.one(CODE_SENT, stored)
 
 
+@pytest.mark.parametrize("time_zone", ["Asia/Tokyo"])
 async def test_contacts_can_be_invited_confirmed_and_reordered(town: Town, page: Page) -> None:
     town.database.execute("update core.cities set country = 'US'")
     walker = await _open(town, page, "contacts")
