@@ -38,7 +38,8 @@ GPS_LOST = f"navigator.geolocation.getCurrentPosition = (_, fail) => fail(); {NO
 NOTE_OLD_FIX = """async () => {
   const {src} = document.querySelector("script[src*='/console/']");
   const coords = {longitude: -77.03, latitude: 38.9, accuracy: 5};
-  (await import(new URL("../shared/position.js", src))).noteFix({coords, timestamp: Date.now() - 75000});
+  const {noteFix} = await import(new URL("../shared/position.js", src));
+  noteFix({coords, timestamp: Date.now() - 75000});
 }"""
 
 
