@@ -1,6 +1,8 @@
 """`saferoute replicas` adds, promotes and removes replicas in the local installation."""
 
 import json
+import os
+import signal
 import subprocess
 import threading
 import time
@@ -91,6 +93,14 @@ def follow_remedy(stack: Stack, words: str) -> None:
         done = saferoute(*command.split()[1:], **stack.environment)
         assert done.returncode == 0, done.stderr
         until(lambda: not concerns(db, "replicas"))
+
+
+def test_a_replica_that_streams_but_accepts_no_connection_is_revived(stack: Stack) -> None:
+    os.kill(stack.processes()["replica"], signal.SIGSTOP)
+    try:
+        follow_remedy(stack, f"127.0.0.1:{stack.ports[1]} accepts no connection")
+    finally:
+        Supervisor(stack.folder).thaw("replica")
 
 
 def test_a_replica_that_has_lost_its_wal_is_rebuilt_by_its_remedy(stack: Stack) -> None:
