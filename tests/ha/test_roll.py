@@ -228,7 +228,7 @@ def test_the_roll_stops_if_a_new_process_is_not_ready(stack: Stack) -> None:
     process = stack["api-1"]
     environment = process.environment
     others = {name: stack[name].pid for name in stack.processes if name != "api-1"}
-    process.environment = {**environment, "SAFEROUTE_DRAIN_S": "-1"}
+    process.environment = {**environment, "PYTHONHASHSEED": "none"}  # Python refuses to start.
     with pytest.raises(OperatorError, match="api-1 did not become ready"):
         roll(all_of_them, print)
     # A second attempt must not restart the healthy process either, because it is the only one still
