@@ -17,7 +17,7 @@ def concerns(db: psycopg.Connection, concern: str) -> dict[str, str]:
 def commands(db: psycopg.Connection, concern: str, words: str) -> list[str]:
     """Return the commands and statements in the remedy of the one concern that has these words."""
     found = concerns(db, concern)
-    remedies = [remedy for says, remedy in found.items() if words in says]
+    remedies = [remedy or says for says, remedy in found.items() if words in says]
     assert len(remedies) == 1, found
     return re.findall("`(.*?)`", remedies[0])
 

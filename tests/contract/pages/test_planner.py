@@ -98,6 +98,12 @@ async def test_a_reload_keeps_the_plan(town: Town, phone: Phone) -> None:
     await expect(destination).to_have_value("G Avenue")
     await expect(page.get_by_role("radio").first).to_be_checked()
     await expect(page.locator("#when-button")).to_contain_text("13:20")
+    await phone.tap("Sign out")
+    await expect(phone.button("Sign in")).to_be_visible()
+    await expect(destination).to_have_value("")
+    await page.reload()
+    await expect(phone.button("Sign in")).to_be_visible()
+    await expect(destination).to_have_value("")
 
 
 async def test_enter_waits_for_the_results_of_what_she_has_typed(town: Town, phone: Phone) -> None:
