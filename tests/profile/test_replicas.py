@@ -160,7 +160,7 @@ def test_a_switchover_loses_no_committed_write_and_clients_follow_the_new_primar
     try:
         until(lambda: len(acknowledged) > 100)
         # Without --yes the switchover is refused.
-        assert replicas(stack, "switchover", "--to", "replica").returncode == 1
+        assert replicas(stack, "switchover", "--to", "replica").returncode == 2
         answer = replicas(stack, "switchover", "--to", "replica", "--yes")
         assert answer.returncode == 0, answer.stderr
         assert "replica is the primary" in answer.stdout
