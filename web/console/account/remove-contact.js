@@ -1,6 +1,7 @@
 // @ts-check
 // Remove a contact. An open alert keeps its contacts unless the server gets her cancel code, because somebody else may hold the phone.
 
+import { SafeRouteError } from "../shared/client.js";
 import { make } from "../shared/dom.js";
 import { t } from "../shared/words.js";
 import { rpcWithCode } from "../sos/codes.js";
@@ -12,6 +13,8 @@ const WAIT_MS = 1500;
 /** It is false during a silent alert, which the server does not list. */
 export const removalNeedsCode = () => state.hasCode && state.alerts.some(({ drill }) => !drill);
 
+const codeField = () => make("input", { type: "password", inputmode: "numeric", maxlength: 8, autocomplete: "off" });
+
 /**
  * Prepare the removal of a contact. `fields` ask for her code if it is needed, and are otherwise empty.
  * @param {string} contact_id
@@ -21,14 +24,19 @@ export const removalNeedsCode = () => state.hasCode && state.alerts.some(({ dril
 export async function prepareRemoval(contact_id, name) {
   const asked = refresh(["who_can_see_me", "my_alert_settings"]).catch(() => null);
   await Promise.race([asked, new Promise((resolve) => setTimeout(resolve, WAIT_MS))]);
-  const code = make("input", { type: "password", inputmode: "numeric", maxlength: 8, autocomplete: "off" });
+  // The server never says whether this code was right, so a slip must be caught here.
+  const [code, repeated] = [codeField(), codeField()];
   const fields = [
     make("p", { class: "note" }, t("remove_needs_code", { name })),
     make("label", {}, make("span", {}, t("cancel_code")), code),
+    make("label", {}, make("span", {}, t("repeat_code")), repeated),
   ];
   return {
     fields: removalNeedsCode() ? fields : [],
     remove: async () => {
+      if (code.value.trim() !== repeated.value.trim()) {
+        throw new SafeRouteError(422, "mistyped_code");
+      }
       await rpcWithCode("remove_contact", { contact_id, code: code.value.trim() || undefined });
       // "Text my contacts" must not reach somebody who was removed, even if the refresh fails.
       take({ contacts: null });
