@@ -12,8 +12,8 @@ from psycopg.types.json import Jsonb
 
 from common.redis import readings as redis_readings
 from common.settings import Settings
-from common.system import listeners
 from common.system.findings import Finding, reading
+from worker.monitoring import listeners
 from worker.runtime import database
 from worker.runtime.command import saferoute
 
