@@ -273,7 +273,10 @@ function show(alert) {
   put("next", fill(advice(alert), name));
   link("call", alert.from_phone && alert.advice !== "do_not_call" ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
-  showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));
+  var number = (isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber);
+  showEmergencyNumber(number);
+  // The button for this call may be below the first screen.
+  link("advised-number", number && alert.advice === "do_not_call" && advice(alert) ? number : "", "tel:" + number);
   showNextCall(alert);
   showButtons(alert);
 }

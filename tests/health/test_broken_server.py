@@ -90,12 +90,10 @@ def test_a_frozen_redis(server: Server) -> None:
         server.expect("Redis: 127.0.0.1:", "did not respond")
 
 
-def test_up_replaces_a_frozen_beat(server: Server) -> None:
-    supervisor = Supervisor(server.stack.folder)
-    pid = supervisor.process("worker-beat").pid
-    os.kill(pid, signal.SIGSTOP)
+def test_up_revives_a_frozen_beat(server: Server) -> None:
+    os.kill(Supervisor(server.stack.folder).process("worker-beat").pid, signal.SIGSTOP)
     server.run("stack", "up")
-    assert supervisor.process("worker-beat").pid != pid
+    assert httpx.get(f"http://127.0.0.1:{server.stack.admin_port + 4}/metrics").is_success
 
 
 def test_a_restart_that_was_put_off_is_a_warning(server: Server) -> None:

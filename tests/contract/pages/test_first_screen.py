@@ -53,7 +53,9 @@ async def test_the_page_of_an_alert(town: Town, page: Page, cause: str) -> None:
     link = town.one(ALARM_LINK, number)
     if cause == "duress":
         town.call("cancel_sos", walk, alert_id=sos["alert_id"], code="4321")
-    await assert_on_first_screen(page, link, f"alert-{cause}", ".mark-to", "#next")
+    await assert_on_first_screen(page, link, f"alert-{cause}", ".mark-to", "#advice")
+    if cause == "duress":
+        await expect(page.locator("#advice a")).to_have_attribute("href", "tel:911")
 
 
 async def test_the_page_of_a_shared_walk(town: Town, page: Page) -> None:

@@ -1,5 +1,6 @@
 """The console says truly who can see her, and keeps them informed."""
 
+import re
 from urllib.parse import unquote
 
 import pytest
@@ -59,6 +60,22 @@ async def test_a_removal_without_the_code_promises_nothing_unless_the_alert_is_s
     await phone.button("Remove").click()
     await expect(page.locator("#nobody")).to_be_visible()
     await expect(page.locator("#seen")).to_contain_text(statement)
+
+
+@pytest.mark.parametrize("language", ["de", "fr", "pt"])
+async def test_the_bar_of_an_open_alert_fits_a_small_phone(
+    town: Town, phone: Phone, language: str
+) -> None:
+    page = phone.page
+    settle_in(town, phone.walker)
+    town.call("raise_sos", phone.walker)
+    await phone.sign_in()
+    await page.set_viewport_size({"width": 320, "height": 568})
+    await page.goto(f"{phone.url}/settings")
+    await page.locator("#language").select_option(language)
+    await expect(page.locator("html")).to_have_attribute("lang", re.compile(f"^{language}"))
+    await expect(page.locator("#alert-safe")).to_be_in_viewport(ratio=1)
+    await phone.check(f"alert-bar-{language}")
 
 
 async def test_a_reopened_alert_gets_her_positions(town: Town, phone: Phone) -> None:

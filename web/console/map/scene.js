@@ -23,7 +23,8 @@ const state = { lines: [], choices: [], from: null, to: null, here: null, hour: 
 function padding() {
   const [whole, sheet, turn, button] = ["map", "sheet", "turn", "find-help"].map((id) => byId(id).getBoundingClientRect());
   if (sheet.width < whole.width * 0.7) {
-    return { top: 72, bottom: 72, left: sheet.right - whole.left + 56, right: 150 };
+    // The SOS buttons float over the lower right corner.
+    return { top: 72, bottom: 130, left: sheet.right - whole.left + 56, right: 150 };
   }
   // The destination's pin needs room above the route.
   const top = turn.height + 58;
