@@ -104,7 +104,7 @@ def test_a_restart_that_was_put_off_is_a_warning(server: Server) -> None:
 
 def test_prometheus_gets_the_results_from_beat(server: Server) -> None:
     url = f"http://127.0.0.1:{server.stack.admin_port + 4}/metrics"
-    wanted = ('saferoute_check_state{subject="e-mail"} 0', 'saferoute_check_state{subject="SMS"} 1')
+    wanted = ('check_state{subject="e-mail"} 0', 'check_state{subject="crime data"} 1')
 
     def has_results() -> bool:
         page = httpx.get(url).text
