@@ -106,6 +106,13 @@ async def test_a_reload_keeps_the_plan(town: Town, phone: Phone) -> None:
     await expect(destination).to_have_value("")
 
 
+async def test_the_planner_says_that_it_waits_for_her_position(town: Town, phone: Phone) -> None:
+    await phone.page.add_init_script("Geolocation.prototype.getCurrentPosition = () => 0")
+    await phone.page.add_init_script("Geolocation.prototype.watchPosition = () => 0")
+    await phone.page.goto(f"{phone.url}/walk#to=-77.027,38.907")
+    await expect(phone.page.get_by_text("Finding your location")).to_be_visible()
+
+
 async def test_enter_waits_for_the_results_of_what_she_has_typed(town: Town, phone: Phone) -> None:
     page, held = phone.page, []
     await phone.move(*START)

@@ -168,9 +168,7 @@ def test_rows_beyond_a_forces_border_leave_the_risk_unknown_and_are_reported(
     assert known == [True, False]
 
 
-@pytest.mark.parametrize(
-    ("days", "level"), [(150, "green ok"), (200, "yellow"), (500, "red")]
-)
+@pytest.mark.parametrize(("days", "level"), [(150, "green ok"), (200, "yellow"), (500, "red")])
 def test_check_judges_the_age_of_crime_data_as_walks_do(
     db: psycopg.Connection, monkeypatch: pytest.MonkeyPatch, days: int, level: str
 ) -> None:

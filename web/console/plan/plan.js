@@ -98,7 +98,7 @@ function replan(pause = 0) {
 async function search(destination, failures = 0) {
   request = new AbortController();
   const { signal } = request;
-  const start = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI());
+  const start = from.place ?? lastFix(FRESH_FIX_MS) ?? (await locate());
   try {
     const found = start && (await findWalks(start, destination, { departure: departure.time, signal, guided: "safest" }));
     if (signal.aborted) {
@@ -127,6 +127,12 @@ async function search(destination, failures = 0) {
     }
   }
   byId("from-field").hidden &&= Boolean(routes);
+}
+
+/** Wait for her position and say so, because that can take many seconds indoors. */
+function locate() {
+  say(byId("plan-locating"), t("locating"));
+  return whereAmI().finally(() => say(byId("plan-locating"), ""));
 }
 
 /** @param {any} answer The response of `safe_routes`, or null to show no routes. */
