@@ -44,7 +44,7 @@ def follow(server: Server, command: str, *patterns: str, place: Path | None = No
     before = concerns(server)
     for pattern in patterns:
         found = [each for each in before if re.search(pattern, each)]
-        assert found, (pattern, before)
+        assert found, "\n".join([pattern, *before])
         assert command in advice(found[0])
     server.run(*(place if word == "PLACE" else word for word in command.split()[1:]))
     subjects = tuple(pattern.partition(" ")[0] for pattern in patterns)
