@@ -12,6 +12,8 @@ from statistics import median
 from uuid import uuid4
 
 from playwright.async_api import Browser
+from playwright.async_api import TimeoutError as BrowserTimeoutError
+from tenacity import retry, retry_if_exception_type, stop_after_attempt
 
 from bench.harness.processes import interrupt_on_sigterm, temporary_folder
 from bench.report import Result, write_result
@@ -88,6 +90,8 @@ def serving(commit: str | None, store: str, folder: Path) -> Iterator[Console]:
         server.attempt("stack", "clean", "--yes")
 
 
+# Chromium's emulated link stalls now and then before the page has arrived, with either version.
+@retry(retry=retry_if_exception_type(BrowserTimeoutError), stop=stop_after_attempt(3), reraise=True)
 async def visit(browser: Browser, console: Console) -> dict[str, float]:
     """Open /walk with an empty cache, press SOS, and return the times in milliseconds."""
     async with await browser.new_context(
@@ -100,7 +104,6 @@ async def visit(browser: Browser, console: Console) -> dict[str, float]:
         await page.evaluate(_KEEP_SESSION, [console.store, session])
         tools = await context.new_cdp_session(page)
         await tools.send("Network.enable")
-        await tools.send("Network.clearBrowserCache")
         await tools.send("Network.emulateNetworkConditions", SLOW_4G)
         await page.add_init_script(ONLY_2D + _STOPWATCH)
         await page.goto(f"{console.url}/walk")

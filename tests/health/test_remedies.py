@@ -127,9 +127,15 @@ def test_backups_leave_a_repository_that_a_restored_copy_uses(server: Server) ->
 
 def test_backups_leave_the_repository_of_another_database(server: Server) -> None:
     other = postgres.Server(servers(server) / "other", free_port())
-    other.create_primary("a password", OPTIONS)
-    back_up_as(server, other, "stanza-upgrade --no-online", "backup --no-online --type=full")
-    shutil.rmtree(other.data)
+    archives = archiving.options(archiving.configuration(servers(server)))
+    archives["archive_command"] += f" --pg1-path={other.data}"
+    other.create_primary(server.stack.setting("SAFEROUTE_ADMIN_PASSWORD"), OPTIONS | archives)
+    other.start()
+    try:
+        back_up_as(server, other, "stanza-upgrade", "backup --type=full --start-fast")
+    finally:
+        other.stop("immediate")
+        shutil.rmtree(other.data)
     move_backups(server, "own", "backups: .* belongs to another database")
 
 

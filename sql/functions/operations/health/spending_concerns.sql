@@ -10,8 +10,10 @@ begin
             '%s (%s): %s of %s for a period of %s are spent.',
             initcap(b.kind), b.subject, round(b.spent, 2), b.budget, b.period
         ),
-        'Wait for the next period, or raise the budget with ' || case b.kind
-            when 'models' then format('`saferoute ai budget %s --%s AMOUNT`.', core.shell_word(b.subject), b.period)
+        'Wait for the next period, or raise the budget with ' || case
+            when b.kind = 'models' and b.period = 'day'
+                then format('`saferoute ai budget %s --day AMOUNT`.', core.shell_word(b.subject))
+            when b.kind = 'models' then format('`saferoute ai budget %s --month AMOUNT`.', core.shell_word(b.subject))
             else format(
                 '`update core.message_limits set amount = AMOUNT where channel = %L and scope = ''spend'' '
                 'and amount = %s`.', b.subject, b.budget
