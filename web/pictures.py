@@ -207,7 +207,7 @@ async def _take_all(scene: Scene, folder: Path | None) -> None:
     if folder is None:
         folder = IMAGES
         schemes = {"walk": "dark", "navigate": "dark", "sos": "dark"}
-        sizes = {"operate": DESK | {"height": 1140}}
+        sizes = {"operate": DESK | {"height": 648}}
         shots: list[Shot] = [
             (go.__name__, go, sizes.get(go.__name__, PHONE), schemes.get(go.__name__, "light"))
             for go in pages
