@@ -7,9 +7,9 @@ from pathlib import Path
 import numpy as np
 from jinja2 import Environment, StrictUndefined
 
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.model import Model, forecast
 from ops.plan.shown import number
-from ops.plan.wishes import Wish
 from ops.shared import optional
 
 _PAGE = Path(__file__).with_name("charts.html")
@@ -25,7 +25,7 @@ _DRIVERS = {
 }
 
 
-def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
+def draw(model: Model, options: ForecastOptions, folder: Path, notes: Sequence[str]) -> Path:
     """Write the charts and the page, and return the page's path."""
     with optional.imports():
         import matplotlib  # Imported late, because importing Matplotlib takes a second.
@@ -34,29 +34,29 @@ def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
     from matplotlib import pyplot
 
     folder.mkdir(parents=True, exist_ok=True)
-    tiers = {name: replace(wish, tier=name).forecast(model) for name in model.tiers}
+    tiers = {name: replace(options, tier=name).forecast(model) for name in model.tiers}
     users = list(model.tiers.values())
     pictures = {}
 
     figure, axes = pyplot.subplots(figsize=_INCHES)
-    scenario = wish.scenario_of(model)
+    scenario = options.scenario_of(model)
     usual = forecast(
-        model, wish.users(model), replace(scenario, factors={}), wish.provider, wish.given
+        model, options.users(model), replace(scenario, factors={}), options.provider, options.given
     )
     # The forecast covers only the busiest hour. Estimate the API requests of every other hour in
     # proportion to the number of walks that begin in it.
     of_peak = model.hours / model.hours[scenario.busiest_hour]
     for percent, style in ((90, ":"), (50, "-"), (10, ":")):
         axes.plot(of_peak * usual.share("calls", percent), style, color="tab:blue")
-    low, half, high = (wish.forecast(model).share("calls", percent) for percent in (10, 50, 90))
+    low, half, high = (options.forecast(model).share("calls", percent) for percent in (10, 50, 90))
     axes.errorbar(
         [scenario.busiest_hour], [half], [[half - low], [high - half]], fmt="o", color="tab:red"
     )
     axes.set(xticks=range(0, 168, 24), xticklabels=_DAYS, ylabel="calls a second", ylim=(0, None))
     axes.grid(alpha=0.3)
     pictures["load.png"] = (
-        f"Calls over an ordinary week with {wish.tier} users, and in the busiest hour of "
-        f"{wish.scenario} (red): the line and the point are the median, and the dotted lines "
+        f"Calls over an ordinary week with {options.tier} users, and in the busiest hour of "
+        f"{options.scenario} (red): the line and the point are the median, and the dotted lines "
         "and the bar span p10 to p90."
     )
     figure.savefig(folder / "load.png", dpi=_DPI, bbox_inches="tight")
@@ -71,7 +71,7 @@ def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
         bottom += 100 * shares
     axes.set(ylabel="% of the cost")
     axes.legend(loc="upper center", bbox_to_anchor=(0.5, -0.1), ncols=3, frameon=False)
-    pictures["drivers.png"] = f"Shares of the cost for each tier, on {wish.provider}."
+    pictures["drivers.png"] = f"Shares of the cost for each tier, on {options.provider}."
     figure.savefig(folder / "drivers.png", dpi=_DPI, bbox_inches="tight")
 
     figure, axes = pyplot.subplots(figsize=_INCHES)
@@ -87,8 +87,10 @@ def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
     page = folder / "index.html"
     environment = Environment(autoescape=True, undefined=StrictUndefined)
     environment.filters["number"] = number
-    shapes = {name: replace(wish, tier=name).shape_of(model).shape for name in tiers}
+    shapes = {name: replace(options, tier=name).shape_of(model).shape for name in tiers}
     template = environment.from_string(_PAGE.read_text(encoding="utf-8"))
-    html = template.render(wish=wish, tiers=tiers, shapes=shapes, pictures=pictures, notes=notes)
+    html = template.render(
+        options=options, tiers=tiers, shapes=shapes, pictures=pictures, notes=notes
+    )
     page.write_text(html, encoding="utf-8")
     return page

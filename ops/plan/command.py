@@ -8,10 +8,8 @@ from typing import Annotated
 from typer import Argument, Option, Typer
 
 from common.settings import settings
-from ops.plan import charts, deployment, formulas, limits, measuring, model, questions
-from ops.plan.model import SEED, Model
-from ops.plan.model_prices import with_listed_prices
-from ops.plan.options import (
+from ops.plan import analyses, charts, deployment, formulas, limits, measuring, model
+from ops.plan.cli_options import (
     AsCsv,
     AsJson,
     OfScenario,
@@ -22,8 +20,10 @@ from ops.plan.options import (
     Tier,
     chosen,
 )
+from ops.plan.forecast_options import ForecastOptions, ranges
+from ops.plan.model import SEED, Model
+from ops.plan.model_prices import with_listed_prices
 from ops.plan.shown import Format, number, show, warnings
-from ops.plan.wishes import Wish, ranges
 from ops.shared.errors import OperatorError
 
 app = Typer(
@@ -48,9 +48,9 @@ def traffic(
 ) -> None:
     """Forecast the load of the busiest hour, and the CPU, memory and disk that it needs."""
     known = _model()
-    wish = Wish(tier, scenario, provider, ranges(known, given or []), seed, shape)
-    title = f"{tier} users, {scenario}: {wish.scenario_of(known).meaning}"
-    _show(known, wish, title, chosen(as_json, as_csv), of_money=False)
+    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), seed, shape)
+    title = f"{tier} users, {scenario}: {options.scenario_of(known).meaning}"
+    _show(known, options, title, chosen(as_json, as_csv), of_money=False)
 
 
 @app.command()
@@ -66,9 +66,11 @@ def cost(
 ) -> None:
     """Forecast the monthly cost of machines that can carry the scenario's busiest hour."""
     known = _model()
-    wish = Wish(tier, scenario, provider, ranges(known, given or []), seed, shape)
-    title = f"{tier} users on {provider}, ready for {wish.scenario_of(known).scenario}, US dollars"
-    _show(known, wish, title, chosen(as_json, as_csv), of_money=True)
+    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), seed, shape)
+    title = (
+        f"{tier} users on {provider}, ready for {options.scenario_of(known).scenario}, US dollars"
+    )
+    _show(known, options, title, chosen(as_json, as_csv), of_money=True)
 
 
 @app.command(name="deployment")
@@ -80,8 +82,10 @@ def show_deployment(
 ) -> None:
     """Print a cluster's inventory, or one machine's SAFEROUTE_PROCESSES, for the forecast load."""
     known = _model()
-    wish = Wish(tier, scenario, known.providers[0], ranges(known, given or []), shape=shape)
-    print(deployment.written(known, wish))
+    options = ForecastOptions(
+        tier, scenario, known.providers[0], ranges(known, given or []), shape=shape
+    )
+    print(deployment.written(known, options))
 
 
 @app.command()
@@ -104,7 +108,7 @@ def compare(
         {
             "scenario": scenario,
             **{
-                tier: Wish(tier, scenario, provider, changed, seed, shape)
+                tier: ForecastOptions(tier, scenario, provider, changed, seed, shape)
                 .forecast(known)
                 .share(quantity, 50)
                 for tier in known.tiers
@@ -114,7 +118,7 @@ def compare(
     ]
     unit = known.quantities[quantity].unit
     shapes = ", ".join(
-        f"{tier} {Wish(tier, '', provider, changed, shape=shape).shape_of(known).shape}"
+        f"{tier} {ForecastOptions(tier, '', provider, changed, shape=shape).shape_of(known).shape}"
         for tier in known.tiers
     )
     notes = [f"Shapes: {shapes}.", *_warnings(known, provider)]
@@ -138,13 +142,13 @@ def sensitivity(
     """Show which inputs cause most of a quantity's uncertainty. Measure those first."""
     known = _model()
     _check_quantity(known, quantity)
-    wish = Wish(tier, scenario, provider, ranges(known, given or []), seed, shape)
-    found = questions.sensitivity(known, wish, quantity)
+    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), seed, shape)
+    found = analyses.sensitivity(known, options, quantity)
     form = chosen(as_json, as_csv)
     if form is Format.table:
         found = found[:10]
     first = ", ".join(str(row["input"]) for row in found[:3])
-    notes = [f"The three that matter most: {first}.", *_closing_notes(known, wish)]
+    notes = [f"The three that matter most: {first}.", *_closing_notes(known, options)]
     show(found, f"What {quantity} depends on", form, notes)
 
 
@@ -163,8 +167,8 @@ def show_limits(
     known = _model()
     scenarios = [scenario] if scenario else list(known.scenarios)
     tier, provider = next(iter(known.tiers)), known.providers[0]
-    wish = Wish(tier, scenarios[0], provider, ranges(known, given or []), shape=shape)
-    rows = [each.row() for each in limits.reached(known, wish, scenarios)]
+    options = ForecastOptions(tier, scenarios[0], provider, ranges(known, given or []), shape=shape)
+    rows = [each.row() for each in limits.reached(known, options, scenarios)]
     form, advice = chosen(as_json, as_csv), []
     if form is Format.table:  # Print the advice below the table, so that the table stays narrow.
         advice = [f"{row['quantity']}: {row.pop('meaning')} {row.pop('remedy')}" for row in rows]
@@ -195,9 +199,9 @@ def explain(
     """Trace a quantity through its formulas to the inputs and prices, with their sources."""
     known = _model()
     _check_quantity(known, quantity)
-    wish = Wish(tier, scenario, provider, ranges(known, given or []), shape=shape)
-    known = known.in_shape(wish.shape_of(known))
-    found = wish.forecast(known)
+    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), shape=shape)
+    known = known.in_shape(options.shape_of(known))
+    found = options.forecast(known)
     prices = known.prices_of(provider)
     explained: set[str] = set()
 
@@ -230,7 +234,7 @@ def explain(
             print(f"{indent}{name} = {value} ({source})")
 
     trace(quantity, 0)
-    for note in _closing_notes(known, wish):
+    for note in _closing_notes(known, options):
         print(note)
 
 
@@ -268,12 +272,12 @@ def optimise(
 ) -> None:
     """Find the cheapest machines that are fast enough, and list other ways to save money."""
     known = _model()
-    wish = Wish(tier, scenario, provider, ranges(known, given or []), shape=shape)
-    best = questions.cheapest(known, wish, within)
-    rows = sorted(questions.savings(known, wish), key=lambda row: -float(str(row["saves"])))
-    total = wish.forecast(known).share("total_cost", 50)
+    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), shape=shape)
+    best = analyses.cheapest(known, options, within)
+    rows = sorted(analyses.savings(known, options), key=lambda row: -float(str(row["saves"])))
+    total = options.forecast(known).share("total_cost", 50)
     title = (
-        f"{tier} users on {provider}, shape {wish.shape_of(known).shape}: {number(total)} USD a "
+        f"{tier} users on {provider}, shape {options.shape_of(known).shape}: {number(total)} USD a "
         "month. One change at a time:"
     )
     first = (
@@ -281,7 +285,7 @@ def optimise(
         f"{best['cores']:.0f} cores of {best['provider']} that are up to {best['utilisation']:.0%} "
         f"busy, for {number(float(str(best['USD_a_month'])))} USD a month."
     )
-    show(rows, title, chosen(as_json, as_csv), [first, *_closing_notes(known, wish)])
+    show(rows, title, chosen(as_json, as_csv), [first, *_closing_notes(known, options)])
 
 
 @app.command(name="charts")
@@ -294,8 +298,8 @@ def draw(
 ) -> None:
     """Write a page with each tier's costs and machines, and charts of the load and the costs."""
     known = _model()
-    wish = Wish("100k", scenario, provider, ranges(known, given or []), shape=shape)
-    page = charts.draw(known, wish, folder, _warnings(known, provider))
+    options = ForecastOptions("100k", scenario, provider, ranges(known, given or []), shape=shape)
+    page = charts.draw(known, options, folder, _warnings(known, provider))
     print(f"wrote {page}")
 
 
@@ -303,8 +307,10 @@ app.command()(measuring.calibrate)
 app.command()(measuring.validate)
 
 
-def _show(known: Model, wish: Wish, title: str, form: Format, *, of_money: bool) -> None:
-    found = wish.forecast(known)
+def _show(
+    known: Model, options: ForecastOptions, title: str, form: Format, *, of_money: bool
+) -> None:
+    found = options.forecast(known)
     rows = [
         {
             "component": each.component,
@@ -318,32 +324,32 @@ def _show(known: Model, wish: Wish, title: str, form: Format, *, of_money: bool)
         for name, each in sorted(known.quantities.items(), key=lambda item: item[1].place)
         if (each.component == "money") is of_money and each.component != deployment.COMPONENT
     ]
-    shape = wish.shape_of(known)
+    shape = options.shape_of(known)
     notes = [f"Shape {shape.shape}: {shape.meaning}"]
     if of_money:
         low, median, high = (number(found.share("total_cost", share)) for share in (10, 50, 90))
         if form is Format.table:
             title += f": {median} a month ({low} to {high})"
-        notes += _price_notes(known, wish)
+        notes += _price_notes(known, options)
     else:
         notes.append("`saferoute plan deployment` spreads these processes over machines.")
-    worst = limits.reached(known, wish, [limits.busiest_scenario(known, wish)])
+    worst = limits.reached(known, options, [limits.busiest_scenario(known, options)])
     notes += [f"What breaks first: {each}" for each in worst[:1]]
-    show(rows, title, form, [*notes, *_closing_notes(known, wish)])
+    show(rows, title, form, [*notes, *_closing_notes(known, options)])
 
 
-def _price_notes(known: Model, wish: Wish) -> list[str]:
+def _price_notes(known: Model, options: ForecastOptions) -> list[str]:
     """Return the notes that are printed below the cost table.
 
     They give the total cost of each deployment shape (such as one server or a cluster), and the SMS
     and language model prices that the forecast used.
     """
     totals = ", ".join(
-        f"{name} {number(replace(wish, shape=name).forecast(known).share('total_cost', 50))}"
+        f"{name} {number(replace(options, shape=name).forecast(known).share('total_cost', 50))}"
         for name, shape in known.shapes.items()
-        if known.offers(wish.provider, shape)
+        if known.offers(options.provider, shape)
     )
-    prices = known.prices_of(wish.provider)
+    prices = known.prices_of(options.provider)
     sms = prices["sms_cities"]
     return [
         f"The total by --shape (p50): {totals}.",
@@ -369,11 +375,11 @@ def _check_quantity(known: Model, quantity: str) -> None:
         )
 
 
-def _closing_notes(known: Model, wish: Wish) -> list[str]:
+def _closing_notes(known: Model, options: ForecastOptions) -> list[str]:
     """Return the warnings for a forecast of one tier, and say how to choose another tier."""
     return [
-        *_warnings(known, wish.provider),
-        f"This is for {wish.tier} monthly active users. --tier takes {', '.join(known.tiers)}.",
+        *_warnings(known, options.provider),
+        f"This is for {options.tier} monthly active users. --tier takes {', '.join(known.tiers)}.",
     ]
 
 

@@ -10,8 +10,8 @@ import numpy as np
 from ops.deployment.ha import inventory
 from ops.deployment.ha.inventory import Host, Inventory, Stateless
 from ops.plan import formulas
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.model import Model
-from ops.plan.wishes import Wish
 from ops.servers import nodes, postgres
 from ops.servers.counts import LEAST_POOL, MOST, Budget, Counts
 from ops.shared.errors import OperatorError
@@ -25,13 +25,15 @@ _DATABASE_ADDRESSES, _STATELESS_ADDRESSES = (*range(11, 20), *range(23, 31)), ra
 Sizes = Mapping[str, int]
 
 
-def written(model: Model, wish: Wish) -> str:
+def written(model: Model, options: ForecastOptions) -> str:
     """Return the file's text. Raises OperatorError if the shape cannot run so many processes."""
-    shape = wish.shape_of(model)
+    shape = options.shape_of(model)
     model = model.in_shape(shape)
-    values = _values(model, wish)
+    values = _values(model, options)
     sizes = {name: math.ceil(value) for name, value in values.items()}
-    lines = [f"# {wish.tier} users, {wish.scenario}, shape {shape.shape}: for the load's p90."]
+    lines = [
+        f"# {options.tier} users, {options.scenario}, shape {shape.shape}: for the load's p90."
+    ]
     lines += [
         f"# Beyond the limit {limit.quantity}: {limit.meaning} {limit.remedy}"
         for limit in model.limits
@@ -45,13 +47,13 @@ def written(model: Model, wish: Wish) -> str:
     return "\n".join([*lines, *_machine(sizes, is_managed=shape.shape == "managed")])
 
 
-def _values(model: Model, wish: Wish) -> dict[str, float]:
+def _values(model: Model, options: ForecastOptions) -> dict[str, float]:
     """Take a percentile of the load, and then spread that load over machines.
 
     Separate percentiles of the hosts and of each host's processes would not fit together.
     """
     with np.errstate(all="ignore"):
-        found = wish.forecast(model)
+        found = options.forecast(model)
         known = {
             name: np.array(found.share(name, _PERCENTILE if name in model.quantities else 50))
             for name in found.values

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 
 import numpy as np
 
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.model import Limit, Model, likeliest
 from ops.plan.shown import number
-from ops.plan.wishes import Wish
 
 _MOST_USERS = 1e10
 _SAMPLES = 1000
@@ -60,19 +60,19 @@ class Reached:
         )
 
 
-def reached(model: Model, wish: Wish, scenarios: Iterable[str]) -> list[Reached]:
+def reached(model: Model, options: ForecastOptions, scenarios: Iterable[str]) -> list[Reached]:
     """Return the number of users at which each limit is reached, lowest first.
 
     Each limit appears once, with the scenario in which the fewest users reach it. Limits that are
     never reached are left out.
     """
-    limits = model.in_shape(wish.shape_of(model)).limits
+    limits = model.in_shape(options.shape_of(model)).limits
     if not limits:
         return []
     found = (
         each
         for scenario in scenarios
-        for each in _in_scenario(model, replace(wish, scenario=scenario), limits)
+        for each in _in_scenario(model, replace(options, scenario=scenario), limits)
     )
     first: dict[Limit, Reached] = {}
     for each in sorted(found, key=lambda each: each.p50):
@@ -80,17 +80,20 @@ def reached(model: Model, wish: Wish, scenarios: Iterable[str]) -> list[Reached]
     return list(first.values())
 
 
-def busiest_scenario(model: Model, wish: Wish) -> str:
+def busiest_scenario(model: Model, options: ForecastOptions) -> str:
     """Return the scenario with the most API requests per second."""
 
     def calls(name: str) -> float:
         scenario = model.scenarios[name]
-        return likeliest(model, wish.users(model), scenario, wish.provider, wish.given)["calls"]
+        users = options.users(model)
+        return likeliest(model, users, scenario, options.provider, options.given)["calls"]
 
     return max(model.scenarios, key=calls)
 
 
-def _in_scenario(model: Model, wish: Wish, limits: Sequence[Limit]) -> Iterator[Reached]:
+def _in_scenario(
+    model: Model, options: ForecastOptions, limits: Sequence[Limit]
+) -> Iterator[Reached]:
     """Find the number of users at which each limit is reached, by bisection.
 
     The bisection is vectorised: its arrays have a row for each limit and a column for each Monte
@@ -101,18 +104,18 @@ def _in_scenario(model: Model, wish: Wish, limits: Sequence[Limit]) -> Iterator[
     low, high = np.ones(size), np.full(size, _MOST_USERS)
     while np.any(high / low > 1.01):
         middle = np.sqrt(low * high)
-        values = wish.forecast(model, users=middle.ravel(), draws=middle.size).values
+        values = options.forecast(model, users=middle.ravel(), draws=middle.size).values
         loads = [values[limit.quantity].reshape(size)[nth] for nth, limit in enumerate(limits)]
         is_reached = np.array(loads) > most
         low, high = np.where(is_reached, low, middle), np.where(is_reached, middle, high)
-    values = wish.forecast(model, users=high.ravel(), draws=high.size).values
+    values = options.forecast(model, users=high.ravel(), draws=high.size).values
     for nth, limit in enumerate(limits):
         p10, p50, p90 = map(_rounded, np.percentile(high[nth], [10, 50, 90]))
         stretch = None
         if limit.scale and limit.measured:
             stretch = _rounded(np.median(values[limit.scale].reshape(size)[nth]) / limit.measured)
         if p50 < _MOST_USERS:
-            yield Reached(limit, wish.scenario, p10, p50, p90, stretch)
+            yield Reached(limit, options.scenario, p10, p50, p90, stretch)
 
 
 def _rounded(value: float) -> float:

@@ -7,10 +7,10 @@ from typer import Option
 
 from common.settings import settings
 from ops.plan import calibration, model, runs, validation
+from ops.plan.cli_options import AsCsv, AsJson, OfScenario, Settings, Tier, chosen
+from ops.plan.forecast_options import ForecastOptions, ranges
 from ops.plan.load import CLASSES, START_S
-from ops.plan.options import AsCsv, AsJson, OfScenario, Settings, Tier, chosen
 from ops.plan.shown import show
-from ops.plan.wishes import Wish, ranges
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -103,10 +103,10 @@ def validate(
 ) -> None:
     """Test a forecast: apply its peak load to the local profile, and show the forecast's errors."""
     known = model.read(settings().owner_conninfo)
-    wish = Wish(tier, scenario, known.providers[0], ranges(known, given or []))
-    number = wish.users(known) if users is None else users
+    options = ForecastOptions(tier, scenario, known.providers[0], ranges(known, given or []))
+    number = options.users(known) if users is None else users
     compared, run, complaint = validation.validate(
-        known, wish, number, seconds, beside_others=beside_others
+        known, options, number, seconds, beside_others=beside_others
     )
     title = (
         f"Load test of {seconds:.0f} s against the likeliest forecast for {number:,.0f} users, "

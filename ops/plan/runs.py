@@ -19,7 +19,7 @@ from ops.shared.errors import OperatorError
 
 _GROUPS = "saferoute_ingest_group_calls_count"
 _GROUP_SECONDS = "saferoute_ingest_group_seconds_sum"
-_LOOKS, _LOOK_S = 10, 2
+_POLLS, _POLL_S = 10, 2
 _QUIET = 0.3
 """The highest CPU utilisation at which the machine counts as idle."""
 _PEOPLE = 20
@@ -112,10 +112,10 @@ def _check_that_it_is_quiet() -> None:
             f"{others} people are on a walk, and a load test would slow their service: try again "
             "later, or add --beside-others to run it anyway"
         )
-    for _ in range(_LOOKS):
+    for _ in range(_POLLS):
         before = load.busy_s()
-        time.sleep(_LOOK_S)
-        busy = (load.busy_s() - before) / _LOOK_S / (os.cpu_count() or 1)
+        time.sleep(_POLL_S)
+        busy = (load.busy_s() - before) / _POLL_S / (os.cpu_count() or 1)
         if busy < _QUIET:
             return
     raise OperatorError(

@@ -5,10 +5,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ops.plan import runs
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.load import Load
 from ops.plan.model import Model, Range, likeliest
 from ops.plan.runs import Run
-from ops.plan.wishes import Wish
 from ops.shared.errors import OperatorError
 
 _WALKS, _WATCHERS = 1000, 4000
@@ -61,26 +61,26 @@ class Compared:
 
 
 def validate(
-    model: Model, wish: Wish, users: float, seconds: float, *, beside_others: bool
+    model: Model, options: ForecastOptions, users: float, seconds: float, *, beside_others: bool
 ) -> tuple[list[Compared], Run, str]:
     """Apply the load of a forecast's busiest hour to the local installation.
 
     Return the compared quantities, the run's measurements, and k6's most frequent warning.
     """
-    values = _likeliest(model, wish, users)
+    values = _likeliest(model, options, users)
     _refuse_overload(values, users)
     wanted = load_of(values)
     with runs.platform(wanted.walks, beside_others=beside_others) as platform:
         run, complaint = platform.run(wanted, seconds)
-    return compare(model, wish, users, run), run, complaint
+    return compare(model, options, users, run), run, complaint
 
 
-def compare(model: Model, wish: Wish, users: float, run: Run) -> list[Compared]:
+def compare(model: Model, options: ForecastOptions, users: float, run: Run) -> list[Compared]:
     """Compare the forecast's values with the measurements in `run`, taken under the same load."""
     # Give the forecast the measured CPU utilisation as an input. Latency depends on how busy the
     # whole machine is, and the model does not know about the CPU that the load generator uses.
     busy = Range(run["utilisation"], run["utilisation"], run["utilisation"])
-    known = replace(wish, given={**wish.given, "utilisation": busy})
+    known = replace(options, given={**options.given, "utilisation": busy})
     values = _likeliest(model, known, users)
     values["disk_bytes"] = values["positions"] * values["bytes_a_position"]
     return [
@@ -127,9 +127,9 @@ def load_of(values: Mapping[str, float]) -> Load:
     return Load(rates, values["positions_a_post"], round(walks * values["watchers_a_walk"]), walks)
 
 
-def _likeliest(model: Model, wish: Wish, users: float) -> dict[str, float]:
-    scenario = wish.scenario_of(model)
-    return dict(likeliest(model, users, scenario, wish.provider, wish.given))
+def _likeliest(model: Model, options: ForecastOptions, users: float) -> dict[str, float]:
+    scenario = options.scenario_of(model)
+    return dict(likeliest(model, users, scenario, options.provider, options.given))
 
 
 def _refuse_overload(values: Mapping[str, float], users: float) -> None:

@@ -9,9 +9,9 @@ import psycopg
 import pytest
 
 from ops.plan import calibration, formulas, model, origin
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.model import Model, Range, likeliest
 from ops.plan.shown import number
-from ops.plan.wishes import Wish
 from tests.support.accessibility import assert_accessible
 from tests.support.chromium import chromium
 from tests.support.command import owners_environment, saferoute_here
@@ -37,7 +37,7 @@ def test_the_sql_and_python_models_give_the_same_values(
     for tier, name, provider in [*every, ("1M", "storm", "gcp"), ("1k", "storm", "hetzner")]:
         query = "select quantity, value from ops.plan(%s, %s, %s)"
         theirs = dict(shared_db.execute(query, [tier, name, provider]).fetchall())
-        shaped = known.in_shape(Wish(tier, name, provider, {}).shape_of(known))
+        shaped = known.in_shape(ForecastOptions(tier, name, provider, {}).shape_of(known))
         ours = likeliest(shaped, known.tiers[tier], known.scenarios[name], provider)
         assert theirs == pytest.approx({each: ours[each] for each in theirs})
         assert theirs.keys() == known.quantities.keys()

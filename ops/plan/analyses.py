@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import numpy as np
 
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.formulas import Values
 from ops.plan.model import Model, Range
-from ops.plan.wishes import Wish
 from ops.shared.errors import OperatorError
 
 _UTILISATIONS = (0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7)
@@ -16,13 +16,13 @@ not hold above that.
 """
 
 
-def sensitivity(model: Model, wish: Wish, quantity: str) -> list[dict[str, object]]:
+def sensitivity(model: Model, options: ForecastOptions, quantity: str) -> list[dict[str, object]]:
     """Rank the inputs by how much of a quantity's uncertainty each of them explains.
 
     An input's share is the squared rank correlation between its samples and the quantity's samples.
     Rank correlation is a valid measure here, because the formulas are monotonic in each input.
     """
-    found = wish.forecast(model)
+    found = options.forecast(model)
     ranks = _ranks(found.values[quantity])
     rows = []
     for name, each in model.inputs.items():
@@ -58,20 +58,20 @@ def _ranks(values: Values) -> Values:
     return places
 
 
-def cheapest(model: Model, wish: Wish, most_ms: float) -> dict[str, object]:
+def cheapest(model: Model, options: ForecastOptions, most_ms: float) -> dict[str, object]:
     """Return the cheapest provider and CPU utilisation at which route searches are fast enough.
 
     Fast enough means that the median forecast of `search_p99_ms` is at most `most_ms`. Raise
     OperatorError if no combination achieves that.
     """
     found = []
-    for provider in _providers(model, wish):
+    for provider in _providers(model, options):
         # Try each utilisation: a higher one needs fewer cores, but makes searches wait longer.
         for busy in _UTILISATIONS:
             known = replace(
-                wish,
+                options,
                 provider=provider,
-                given={**wish.given, "utilisation": Range(busy, busy, busy)},
+                given={**options.given, "utilisation": Range(busy, busy, busy)},
             )
             forecast = known.forecast(model)
             if forecast.share("search_p99_ms", 50) <= most_ms:
@@ -86,29 +86,29 @@ def cheapest(model: Model, wish: Wish, most_ms: float) -> dict[str, object]:
                     }
                 )
     if not found:
+        idle_ms = options.forecast(model).share("search_ms_alone", 50)
         raise OperatorError(
             f"no machine answers 99 of 100 searches within {most_ms:g} ms: a route search takes "
-            f"{wish.forecast(model).share('search_ms_alone', 50):.0f} ms even on an idle machine. "
-            "Allow more time"
+            f"{idle_ms:.0f} ms even on an idle machine. Allow more time"
         )
     return min(found, key=lambda row: (row["USD_a_month"], row["search_p99_ms"]))
 
 
-def savings(model: Model, wish: Wish) -> Iterator[dict[str, object]]:
+def savings(model: Model, options: ForecastOptions) -> Iterator[dict[str, object]]:
     """Yield how much each cost-cutting option would save per month, if applied on its own.
 
     The options include another provider, another deployment shape and a shorter retention.
     """
-    found, prices = wish.forecast(model), model.prices_of(wish.provider)
+    found, prices = options.forecast(model), model.prices_of(options.provider)
     usual = found.share("total_cost", 50)
-    for provider in _providers(model, wish):
-        if provider != wish.provider:
-            cost = replace(wish, provider=provider).forecast(model).share("total_cost", 50)
+    for provider in _providers(model, options):
+        if provider != options.provider:
+            cost = replace(options, provider=provider).forecast(model).share("total_cost", 50)
             yield _saving(f"machines of {provider}", usual, cost)
-    shape, app_cores = wish.shape_of(model), found.values["app_cores"]
+    shape, app_cores = options.shape_of(model), found.values["app_cores"]
     for other in model.shapes.values():
-        if other != shape and model.offers(wish.provider, other):
-            cost = replace(wish, shape=other.shape).forecast(model).share("total_cost", 50)
+        if other != shape and model.offers(options.provider, other):
+            cost = replace(options, shape=other.shape).forecast(model).share("total_cost", 50)
             yield _saving(f"--shape {other.shape}. {other.meaning}", usual, cost)
     # Only a cluster can use spot machines, because no other deployment shape survives the loss of a
     # machine. Likewise, only a cluster gets the reservation discount on its database cores, because
@@ -135,14 +135,14 @@ def savings(model: Model, wish: Wish) -> Iterator[dict[str, object]]:
         ("half the warnings by push instead of texts", "warnings_a_walk", 0.5),
         ("no review by the strong model", "ai_review_share", 0.0),
     ):
-        known = wish.given.get(name, model.inputs[name])
+        known = options.given.get(name, model.inputs[name])
         less_of_it = Range(known.low * factor, known.likely * factor, known.high * factor)
-        changed = replace(wish, given={**wish.given, name: less_of_it})
+        changed = replace(options, given={**options.given, name: less_of_it})
         yield _saving(words, usual, changed.forecast(model).share("total_cost", 50))
 
 
-def _providers(model: Model, wish: Wish) -> list[str]:
-    return [each for each in model.providers if model.offers(each, wish.shape_of(model))]
+def _providers(model: Model, options: ForecastOptions) -> list[str]:
+    return [each for each in model.providers if model.offers(each, options.shape_of(model))]
 
 
 def _saving(words: str, usual: float, cost: float) -> dict[str, object]:

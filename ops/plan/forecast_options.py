@@ -14,7 +14,7 @@ _SETTING = re.compile(
 
 
 @dataclass(frozen=True)
-class Wish:
+class ForecastOptions:
     """The options of a forecast. `given` holds the inputs that the user has overridden."""
 
     tier: str
