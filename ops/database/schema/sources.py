@@ -100,7 +100,7 @@ class _LanguageSource(Source):
 def files() -> list[Source]:
     """Return the files of `sql/` in install order."""
     schema = sorted(map(Source, SQL.glob("schema/**/*.sql")), key=lambda source: source.path.name)
-    others = [*sorted((SQL / "partitions").glob("*.sql")), *sorted(SQL.glob("functions/**/*.sql"))]
+    others = [*sorted(SQL.glob("partitions/**/*.sql")), *sorted(SQL.glob("functions/**/*.sql"))]
     languages = SQL.with_name("languages")
     return [
         *(source for source in schema if not source.is_last),

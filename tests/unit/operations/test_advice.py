@@ -14,7 +14,7 @@ SOURCES = (
     *("ops/database/backups/health.py", "ops/database/backups/passphrase.py"),
     *("sql/*/operations/monitoring/*.sql", "sql/*/operations/database/*.sql"),
     *("sql/functions/operations/health/*.sql", "sql/functions/operations/programs/*.sql"),
-    *("sql/partitions/*_findings.sql", "sql/schema/partitions/*health.sql"),
+    *("sql/partitions/health/*_findings.sql", "sql/schema/partitions/*health.sql"),
 )
 
 

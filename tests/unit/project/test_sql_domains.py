@@ -20,6 +20,7 @@ OTHER_TESTS = ("api", "live_client", "project", "web", "worker")
 
 _STRING_OR_COMMENT = re.compile(r"('[^']*')|--[^\n]*|/\*.*?\*/", re.DOTALL)
 _PRIVILEGE_CHECK = re.compile(r"has_function_privilege\([^)]*")
+_TOPIC = re.compile(r"((functions|schema)/\w+|partitions)/\w+")
 _CALL = re.compile(r"(\w+\.\w+)\s*\(")
 _WRITE = re.compile(
     r"\b(?:(?:insert|merge)\s+into|update|delete\s+from|truncate(?:\s+table)?)\s+"
@@ -38,7 +39,9 @@ def read_files() -> Files:
 def domain_of(path: str) -> str:
     """Return a file's domain. The files directly in `schema` belong to `common`."""
     top, *folders, _ = path.split("/")
-    return folders[0] if folders else {"schema": "common"}.get(top, top)
+    if top == "partitions":
+        return top
+    return folders[0] if folders else "common"
 
 
 def names_in(text: str, *kinds: str) -> list[str]:
@@ -115,7 +118,7 @@ def test_exactly_the_listed_calls_and_writes_go_upward(
         ("functions/maps/roads", "-- Zoe's core.ring()\nselect '' /* core.ring() */", False),
         ("functions/alarms/codes", "select core.ring()", False),
         ("functions/api", "select core.ring()", False),
-        ("partitions", "select core.ring()", True),
+        ("partitions/periods", "select core.ring()", True),
         ("schema/maps/roads", "select core.ring()", True),
     ],
 )
@@ -155,16 +158,16 @@ def test_an_upward_write_is_recognised(domain: str, body: str, is_upward: bool) 
 def test_every_sql_file_is_in_a_topic_of_a_domain(files: Files) -> None:
     assert {domain_of(path) for path in files} == LEVELS.keys()
     folders = {path.rpartition("/")[0] for path in files if not path.startswith("schema/0")}
-    flat = {"partitions", "schema/partitions", *(f"functions/{name}" for name in ENTRY_POINTS)}
-    assert {folder for folder in folders if folder.count("/") != 2} == flat
+    topics = {folder for folder in folders if _TOPIC.fullmatch(folder)}
+    assert folders - topics == {"schema/partitions", *(f"functions/{n}" for n in ENTRY_POINTS)}
 
 
 @pytest.mark.parametrize("folder", ["sql/schema", "tests/sql"])
 def test_tables_and_sql_tests_have_the_topics_of_the_functions(folder: str) -> None:
     root = REPOSITORY / folder
     topics = {path.parent.relative_to(root).as_posix() for path in root.rglob("*.sql")}
-    unknown = {topic for topic in topics if not (SQL / "functions" / topic).is_dir()}
-    assert unknown <= {"partitions", "helpers", "personas"}
+    known = {t for t in topics if (SQL / "functions" / t).is_dir() or (SQL / t).is_dir()}
+    assert topics - known <= {"helpers", "personas"}
 
 
 @pytest.mark.parametrize("suite", ["unit", "integration"])
