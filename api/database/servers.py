@@ -1,30 +1,30 @@
-"""Routes each statement to a PostgreSQL server.
+"""Runs each statement on a PostgreSQL server, and retries it if that server fails.
 
 Each server is polled twice a second for its role and WAL position, so a failover needs no change of
-settings. Reads use the standbys that do not lag too much, and fall back to the primary. Writes use
-the primary. While there is none, idempotent writes wait for a while and other writes get 503.
+settings. `replica_routing` chooses the servers for a read. Writes use the primary. While there is
+none, idempotent writes wait for a while and other writes get 503.
 """
 
 import asyncio
 import contextlib
 import logging
 import time
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextvars import ContextVar
-from itertools import count
 from typing import Any
 
 import asyncpg
 
-from api.database.consistency import History, Position
+from api.database.consistency import Position
 from api.database.lane_server import LaneServer
 from api.database.monitor import UNREACHABLE
 from api.database.outages import LATEST, PATIENCE, Outages
+from api.database.replica_routing import ReplicaRouting
 from api.database.server import Server
 from api.database.states import STATES, ReadCancelledError, Report, ServerGoneError
 from api.shared.alarm_lane import LaneSettings
 from api.shared.errors import unavailable
-from api.shared.metrics import READS, REPLICA_WAITS, WRITE_WAITS
+from api.shared.metrics import READS, WRITE_WAITS
 from common.heartbeat import Program
 from common.settings import Settings
 
@@ -57,12 +57,7 @@ class Servers:
         """
         kind = LaneServer if isinstance(settings, LaneSettings) else Server
         self._all = [kind(address, settings, self._arrange, changed) for address in settings.hosts]
-        self._max_lag_s = settings.max_read_lag_s
-        self._history = History()
-        self._primary: Server | None = None
-        self._readers: list[Server] = []  # standbys with an acceptable lag
-        self._others: list[Server] = []  # standbys that lag too much
-        self._turn = count()
+        self._routing = ReplicaRouting(self._all, settings.max_read_lag_s)
         self._outages = Outages(settings.connections_per_process)
         self._watching: list[asyncio.Task[None]] = []
 
@@ -92,7 +87,8 @@ class Servers:
 
     def read_delay_s(self) -> float:
         """Return how long a read now waits for a connection to the least busy server."""
-        servers = self._readers or ([self._primary] if self._primary else [])
+        routing = self._routing
+        servers = routing.readers or ([routing.primary] if routing.primary else [])
         return min((server.lanes.delay_s for server in servers), default=0.0)
 
     async def read(
@@ -125,9 +121,10 @@ class Servers:
         """
         until = time.monotonic() + timeout
         refusal: Exception | None = None
-        for server in self._anywhere() if after is None else await self._where_seen(after):
+        routing = self._routing
+        for server in routing.for_read() if after is None else await routing.for_read_after(after):
             # After a standby's error, skip the other standbys, which would probably fail too.
-            if refusal is not None and self._primary not in (None, server):
+            if refusal is not None and routing.primary not in (None, server):
                 continue
             try:
                 async with server.help_searches.turn() if is_for_help else contextlib.nullcontext():
@@ -143,12 +140,12 @@ class Servers:
                 refusal = error
                 continue
             except asyncpg.PostgresError as error:
-                if server is self._primary or error.sqlstate not in absences:
+                if server is routing.primary or error.sqlstate not in absences:
                     raise
                 refusal = error
                 continue
-            (_ON_PRIMARY if server is self._primary else _ON_STANDBY).inc()
-            was_read_on_standby.set(server is not self._primary)
+            (_ON_PRIMARY if server is routing.primary else _ON_STANDBY).inc()
+            was_read_on_standby.set(server is not routing.primary)
             return rows
         if isinstance(refusal, ReadCancelledError):
             raise unavailable("The read conflicted with database replication. Retry it.", "40001")
@@ -188,7 +185,7 @@ class Servers:
         began = time.monotonic()
         runs, deadlocks, ran_at = 0, 0, began
         while True:
-            primary = self._primary
+            primary = self._routing.primary
             if primary is not None:
                 try:
                     async with primary.uploads.turn() if is_upload else contextlib.nullcontext():
@@ -218,16 +215,16 @@ class Servers:
         This needs a separate query: a write cannot return the position of its commit, because the
         commit comes after the statement. Concurrent calls share one query.
         """
-        if self._primary is not None:
+        if self._routing.primary is not None:
             with contextlib.suppress(*UNREACHABLE):
-                return await self._primary.committed()
+                return await self._routing.primary.committed()
         return None
 
     async def send_heartbeat(self, program: Program, is_stopped: bool) -> float:
         """Send a heartbeat, and return the seconds until the next. Raises one of UNREACHABLE."""
-        if self._primary is None:
+        if self._routing.primary is None:
             raise ConnectionError("There is no primary.")
-        return await self._primary.monitor.send_heartbeat(program, is_stopped)
+        return await self._routing.primary.monitor.send_heartbeat(program, is_stopped)
 
     async def fetch_all(self, *queries: tuple[Any, ...]) -> list[list[asyncpg.Record]]:
         """Run all the queries on the same server, and return the rows of each.
@@ -242,38 +239,6 @@ class Servers:
                         for text, *arguments in queries
                     ]
         raise unavailable("Cannot reach any database server. Retry shortly.", "PGRST002")
-
-    def _anywhere(self) -> Iterator[Server]:
-        """Yield the servers for a read that accepts some lag, the best first."""
-        yield from self._in_turn()
-        if self._primary is not None:
-            yield self._primary
-        # Lagging standbys come last: a stale result is better than none.
-        yield from list(self._others)
-
-    async def _where_seen(self, position: Position) -> list[Server]:
-        """Return the servers for a read that must see this position, the best first."""
-        readers = self._in_turn()
-        seen = [server for server in readers if server.position.covers(position)]
-        if not seen and readers:
-            has_reached = await readers[0].reaches(position)
-            REPLICA_WAITS.labels("reached" if has_reached else "late").inc()
-            seen = readers[:1] if has_reached else []
-        primary = self._primary
-        # Skip a primary on an older timeline: it has been replaced and does not know it yet.
-        if primary is not None and primary.position.timeline >= position.timeline:
-            seen.append(primary)
-        return seen
-
-    def _in_turn(self) -> list[Server]:
-        """Return the standbys that serve reads, the least busy first. Equally busy standbys take
-        turns at being first.
-        """
-        readers = self._readers
-        if len(readers) < 2:
-            return readers
-        first = next(self._turn) % len(readers)
-        return sorted(readers[first:] + readers[:first], key=lambda server: server.busy)
 
     async def _watch(self, server: Server) -> None:
         while True:
@@ -297,34 +262,14 @@ class Servers:
         This is false if any server is in the state `full`. Such a server is up, and is unusable
         only because it already serves the maximum number of API processes.
         """
-        return self._primary is None and all(server.state != "full" for server in self._all)
+        return self._routing.primary is None and all(each.state != "full" for each in self._all)
 
     def _arrange(self) -> None:
-        """Choose the primary and the readable standbys from the latest polls."""
-        primaries = [server for server in self._all if server.state == "primary"]
-        # After a failover, two servers may claim to be primary. Choose the one on the newer
-        # timeline.
-        primary = max(primaries, key=lambda server: server.position.timeline, default=None)
-        had_primary, self._primary = self._primary is not None, primary
-        if primary is not None:
-            self._history.add(primary.seen_at, primary.position)
-            self._outages.wake(primary.seen_at)
+        """Update the routing from the latest polls, and wake whatever waits for a primary."""
+        had_primary = self._routing.primary is not None
+        self._routing.update()
+        if self._routing.primary is not None:
+            self._outages.wake(self._routing.primary.seen_at)
         elif had_primary:
             for server in self._all:
                 server.nudge()
-        self._readers, self._others = [], []
-        for server in self._all:
-            was_reader, server.reads = server.reads, False
-            if server.state != "standby":
-                continue
-            server.lag_s = self._history.lag(server.seen_at, server.position)
-            # Without a primary, lag cannot grow, so every standby may be read.
-            server.reads = primary is None or server.lag_s <= self._max_lag_s
-            (self._readers if server.reads else self._others).append(server)
-            if was_reader and not server.reads:
-                logger.warning(
-                    "[database.standby_behind] The PostgreSQL standby %s is %.1f s behind, and "
-                    "serves no reads until it catches up. See `saferoute replicas status`.",
-                    server,
-                    server.lag_s,
-                )
