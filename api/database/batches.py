@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Generic, TypeVar
 
 from api.database.gate import Gate
-from api.database.outages import PATIENCE
+from api.database.outages import MAX_WAIT
 from api.shared.errors import RequestError, unavailable
 from api.shared.metrics import GROUP_SECONDS, GROUP_SIZES
 
@@ -69,7 +69,7 @@ class Batches(Generic[Item, Answer]):
         self._waiting.append(write)
         self._send()
         if self._waiting and self._clock is None:
-            self._clock = loop.call_later(PATIENCE, self._refuse_late)
+            self._clock = loop.call_later(MAX_WAIT, self._refuse_late)
         return await write.answer
 
     async def close(self) -> None:
@@ -133,7 +133,7 @@ class Batches(Generic[Item, Answer]):
         """
         self._clock = None
         while self._waiting:
-            left = self._waiting[0].since + PATIENCE - time.monotonic()
+            left = self._waiting[0].since + MAX_WAIT - time.monotonic()
             if left > 0:
                 self._clock = asyncio.get_running_loop().call_later(left, self._refuse_late)
                 break

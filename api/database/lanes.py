@@ -13,9 +13,9 @@ from api.shared.metrics import POOL_WAITS
 
 RESERVED = 8
 """One in this many connections, and at least one, is reserved for priority calls."""
-PATIENCE = 5.0
+MAX_WAIT = 5.0
 """Seconds an ordinary call waits for a connection before it is refused."""
-PRIORITY_PATIENCE = 8.0
+PRIORITY_MAX_WAIT = 8.0
 """Seconds a priority call waits. It is longer, because a refused SOS loses its place in the queue.
 
 It stays below the 10 s after which the gateway sends an SOS to another process.
@@ -81,8 +81,8 @@ class Lanes:
         place = loop.create_future()
         self._began[place] = time.monotonic()
         lane.append(place)
-        patience = PRIORITY_PATIENCE if is_priority else PATIENCE
-        timer = loop.call_later(patience, self._expire, place, lane)
+        timeout = PRIORITY_MAX_WAIT if is_priority else MAX_WAIT
+        timer = loop.call_later(timeout, self._expire, place, lane)
         try:
             await place
         except asyncio.CancelledError:

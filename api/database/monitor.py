@@ -129,15 +129,15 @@ class Monitor:
         have led to a different server.
         """
 
-    async def look(self) -> Seen:
+    async def poll(self) -> Seen:
         """Read the server's role and position, connecting first if necessary.
 
         Raises one of UNREACHABLE.
         """
-        patience = CONNECT_TIMEOUT
+        timeout = CONNECT_TIMEOUT
         if self._seen is not None:
-            patience = STANDBY_TIMEOUT if self._seen.is_standby else PRIMARY_TIMEOUT
-        async with timeout_without_lag(patience), self._turn:
+            timeout = STANDBY_TIMEOUT if self._seen.is_standby else PRIMARY_TIMEOUT
+        async with timeout_without_lag(timeout), self._turn:
             connection = self._connection
             if connection is None or connection.is_closed():
                 self.place, self._listens = None, False

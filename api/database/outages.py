@@ -5,7 +5,7 @@ import time
 
 from api.database.lanes import LONGEST
 
-PATIENCE = 8.0
+MAX_WAIT = 8.0
 """How many seconds a write waits for a primary. This covers recovery from a crash (2 to 5 s) and a
 switchover (3 s). Failover from a dead host takes 20 s, so in that case the client must retry.
 """

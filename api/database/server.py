@@ -17,7 +17,7 @@ from api.database.states import (
     NotOnStandbysError,
     ReadCancelledError,
     Report,
-    ServerGoneError,
+    ServerUnavailableError,
     State,
 )
 from api.shared.errors import unavailable
@@ -85,8 +85,8 @@ class Server:
         self._settling: set[asyncio.Task[None]] = set()
         # Connections whose last commit did not wait for the standbys.
         self._not_on_standbys: set[asyncpg.Connection] = set()
-        self.monitor = Monitor(where, settings.places, self._mark_gone, changed)
-        self._nudged = asyncio.Event()
+        self.monitor = Monitor(where, settings.places, self._mark_unavailable, changed)
+        self._poll_requested = asyncio.Event()
         self._refusal: str | None = None
         self.busy = 0
         """The number of calls that hold a connection or wait for one."""
@@ -119,14 +119,14 @@ class Server:
             waiting=waiting + self.uploads.waiting + self.help_searches.waiting,
         )
 
-    async def look(self) -> None:
+    async def poll(self) -> None:
         """Poll the server, and update its state and position."""
         before = self.state
         try:
-            seen = await self.monitor.look()
+            seen = await self.monitor.poll()
         except UNREACHABLE as error:
             self.monitor.cut()
-            self._mark_gone()
+            self._mark_unavailable()
             # Abort the running calls, which a frozen or cut-off server would never answer.
             if isinstance(error, TimeoutError):
                 for connection in self._opened:
@@ -136,7 +136,7 @@ class Server:
         self.position, self.seen_at = seen.position, time.monotonic()
         if self.monitor.place is None:
             if before != "full":
-                self._mark_gone("full")
+                self._mark_unavailable("full")
             # Other API processes use up the server's connection budget, so this one may not use it.
             # Disconnect until the next poll.
             self.monitor.cut()
@@ -166,22 +166,22 @@ class Server:
             self._refusal = refusal
 
     async def idle(self, seconds: float) -> None:
-        """Sleep for `seconds`, or until `nudge` requests an earlier poll."""
+        """Sleep for `seconds`, or until `wake` requests an earlier poll."""
         if self._refusal is not None and self.state == "gone":
             seconds = _AFTER_REFUSAL
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(seconds):
-                await self._nudged.wait()
-        self._nudged.clear()
+                await self._poll_requested.wait()
+        self._poll_requested.clear()
 
-    def nudge(self) -> None:
+    def wake(self) -> None:
         """Request a poll at once."""
-        self._nudged.set()
+        self._poll_requested.set()
 
     def close(self) -> None:
         """Close all connections."""
         self.monitor.cut()
-        self._mark_gone()
+        self._mark_unavailable()
         for connection in list(self._opened):
             self._drop(connection)
 
@@ -212,7 +212,7 @@ class Server:
     ) -> list[asyncpg.Record]:
         """Run a statement and return its rows. Each connection prepares it on first use.
 
-        Raises ServerGoneError if the server cannot be used, and RequestError if it is too busy.
+        Raises ServerUnavailableError if the server is unusable, and RequestError if it is too busy.
         """
         self.busy += 1
         try:
@@ -248,16 +248,16 @@ class Server:
         return connection
 
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:
-        patience = PRIMARY_TIMEOUT if self.state == "primary" else CONNECT_TIMEOUT
+        timeout = PRIMARY_TIMEOUT if self.state == "primary" else CONNECT_TIMEOUT
         try:
-            async with timeout_without_lag(patience):
+            async with timeout_without_lag(timeout):
                 return self._adopt(await self._open(is_priority))
         except UNREACHABLE as error:
             self.lanes.leave(is_priority)
-            self._nudged.set()
+            self._poll_requested.set()
             if isinstance(error, OSError):
-                self._mark_gone()
-            raise ServerGoneError from error
+                self._mark_unavailable()
+            raise ServerUnavailableError from error
         except asyncio.CancelledError:
             self.lanes.leave(is_priority)
             raise
@@ -289,16 +289,16 @@ class Server:
         # asyncpg raises this if the server has ended the session, but the TLS socket is still open.
         except asyncpg.InternalClientError as error:
             connection.terminate()
-            self._nudged.set()
-            raise ServerGoneError from error
+            self._poll_requested.set()
+            raise ServerUnavailableError from error
         except _LOST as error:
             if (
                 isinstance(error, asyncpg.PostgresError | AttributeError)
                 and not connection.is_closed()
             ):
                 raise  # The connection is intact, so this is an error of the statement itself.
-            self._nudged.set()
-            raise ServerGoneError from error
+            self._poll_requested.set()
+            raise ServerUnavailableError from error
         except _CONFLICT as error:
             if self.state == "standby":
                 raise ReadCancelledError from error
@@ -309,7 +309,7 @@ class Server:
             # below may drop the connection and the warning with it.
             if self._not_on_standbys and connection in self._not_on_standbys:
                 self._not_on_standbys.remove(connection)
-                self._nudged.set()
+                self._poll_requested.set()
                 raise NotOnStandbysError
         finally:
             if has_ended:
@@ -374,13 +374,13 @@ class Server:
                     await connection.close(timeout=_SETTLE_TIMEOUT)
                 self._drop(connection)
 
-    def _mark_gone(self, state: Literal["gone", "full"] = "gone") -> None:
+    def _mark_unavailable(self, state: Literal["gone", "full"] = "gone") -> None:
         """Stop using the server. Idle connections close now, and busy ones after their call."""
         if self.state != state:
             self.state, self.lag_s = state, 0.0
-            self._nudged.set()
+            self._poll_requested.set()
             for queue in (self.lanes, self.uploads, self.help_searches):
-                queue.turn_away(ServerGoneError())
+                queue.turn_away(ServerUnavailableError())
             for idle in self._idle:
                 while idle:
                     self._drop(idle.pop())
@@ -391,9 +391,9 @@ class Server:
         so it cannot serve as a standby.
         """
         self.state = "primary"
-        self._nudged.set()
+        self._poll_requested.set()
         self._moved()
 
     def is_no_primary(self) -> None:
         """Stop using this server, which has rejected a write. The next poll finds its role."""
-        self._mark_gone()
+        self._mark_unavailable()

@@ -18,18 +18,18 @@ import asyncpg
 from api.database.consistency import Position
 from api.database.lane_server import LaneServer
 from api.database.monitor import UNREACHABLE
-from api.database.outages import LATEST, PATIENCE, Outages
+from api.database.outages import LATEST, MAX_WAIT, Outages
 from api.database.replica_routing import ReplicaRouting
 from api.database.server import Server
-from api.database.states import STATES, ReadCancelledError, Report, ServerGoneError
+from api.database.states import STATES, ReadCancelledError, Report, ServerUnavailableError
 from api.shared.alarm_lane import LaneSettings
 from api.shared.errors import unavailable
 from api.shared.metrics import READS, WRITE_WAITS
 from common.heartbeat import Program
 from common.settings import Settings
 
-_LOOK_EVERY = 0.5  # seconds between two polls of a server
-_LOOK_EVERY_IN_OUTAGE = 0.1
+_POLL_EVERY = 0.5  # seconds between two polls of a server
+_POLL_EVERY_IN_OUTAGE = 0.1
 _CATALOGUE_TIMEOUT = 5.0
 # The minimum timeout, in seconds, of a retry on another server, even if the first attempt used up
 # all the time.
@@ -63,7 +63,7 @@ class Servers:
 
     async def open(self) -> None:
         """Poll every server once, then keep polling in the background."""
-        await asyncio.gather(*(server.look() for server in self._all))
+        await asyncio.gather(*(server.poll() for server in self._all))
         self._arrange()
         self._watching = [asyncio.create_task(self._watch(server)) for server in self._all]
 
@@ -131,7 +131,7 @@ class Servers:
                     rows = await server.run(
                         _GATE + statement, arguments, timeout, is_priority, is_read=not is_for_help
                     )
-            except ServerGoneError:
+            except ServerUnavailableError:
                 timeout = max(until - time.monotonic(), _LEAST_TIMEOUT)
                 continue
             except ReadCancelledError as error:
@@ -174,7 +174,7 @@ class Servers:
     ) -> list[asyncpg.Record]:
         """Run a statement on the primary and return its rows. See `read` for the arguments.
 
-        An idempotent statement (`is_repeatable`) waits up to PATIENCE seconds for a primary, and is
+        An idempotent statement (`is_repeatable`) waits up to MAX_WAIT seconds for a primary, and is
         retried once if its outcome is unknown, and once after a deadlock. Any other statement
         raises 503 at once if there is no primary or the connection is lost. In the second case it
         may still have committed.
@@ -190,7 +190,7 @@ class Servers:
                 try:
                     async with primary.uploads.turn() if is_upload else contextlib.nullcontext():
                         return await primary.run(_GATE + statement, arguments, timeout, is_priority)
-                except ServerGoneError:
+                except ServerUnavailableError:
                     runs += 1
                 except asyncpg.DeadlockDetectedError:
                     deadlocks += 1
@@ -202,7 +202,7 @@ class Servers:
                 ran_at = time.monotonic()
             if not is_repeatable or runs > 1:
                 break
-            has_ended = await self._outages.end(ran_at, began + PATIENCE, is_priority=is_priority)
+            has_ended = await self._outages.end(ran_at, began + MAX_WAIT, is_priority=is_priority)
             WRITE_WAITS.labels("ended" if has_ended else "given_up").inc()
             if not has_ended:
                 break
@@ -233,7 +233,7 @@ class Servers:
         """
         for server in sorted(self._all, key=lambda server: server.state != "primary"):
             if server.state in ("primary", "standby"):
-                with contextlib.suppress(ServerGoneError):
+                with contextlib.suppress(ServerUnavailableError):
                     return [
                         await server.run(text, arguments, _CATALOGUE_TIMEOUT, False)
                         for text, *arguments in queries
@@ -242,9 +242,9 @@ class Servers:
 
     async def _watch(self, server: Server) -> None:
         while True:
-            await server.idle(_LOOK_EVERY_IN_OUTAGE if self._is_outage else _LOOK_EVERY)
+            await server.idle(_POLL_EVERY_IN_OUTAGE if self._is_outage else _POLL_EVERY)
             try:
-                await server.look()
+                await server.poll()
             # Keep polling after any error, or failover would stop working.
             except Exception as error:
                 logger.error(
@@ -272,4 +272,4 @@ class Servers:
             self._outages.wake(self._routing.primary.seen_at)
         elif had_primary:
             for server in self._all:
-                server.nudge()
+                server.wake()

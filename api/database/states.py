@@ -10,11 +10,11 @@ that it already serves the maximum number of API processes (see `api.database.mo
 STATES: tuple[State, ...] = get_args(State)
 
 
-class ServerGoneError(Exception):
+class ServerUnavailableError(Exception):
     """The server cannot be used now. The statement may or may not have been committed."""
 
 
-class NotOnStandbysError(ServerGoneError):
+class NotOnStandbysError(ServerUnavailableError):
     """The write committed without waiting for the standbys, so a failover may undo it."""
 
 

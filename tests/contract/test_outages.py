@@ -24,7 +24,7 @@ from tests.support.walks import Walk, point, start
 
 pytestmark = pytest.mark.servers
 
-PATIENCE = 8
+MAX_WAIT = 8
 """Seconds that a write waits for a primary."""
 
 
@@ -173,7 +173,7 @@ def test_without_a_primary_a_waiting_write_gets_503_at_the_time_limit(pair: Pair
         for answer in answers:
             assert_error(answer.result(), 503, "PGRST000")
             assert answer.result().headers["retry-after"] == "1"
-        assert PATIENCE - 0.5 < time.monotonic() - began < PATIENCE + 1
+        assert MAX_WAIT - 0.5 < time.monotonic() - began < MAX_WAIT + 1
 
 
 def test_an_unreplicated_write_is_not_acknowledged(lasting_pair: Pair) -> None:

@@ -7,7 +7,7 @@ import psycopg
 import pytest
 
 from api.database.server import Server
-from api.database.states import ServerGoneError
+from api.database.states import ServerUnavailableError
 from common.settings import Settings
 from tests.support.postgres import Primary
 
@@ -37,7 +37,7 @@ async def server(db: psycopg.Connection, primary: Primary) -> AsyncIterator[Serv
     primary.let_in("authenticator")
     settings = Settings(database=db.info.dbname, authenticator_password=primary.password)
     server = Cut((db.info.host, db.info.port), settings, lambda: None, lambda: None)
-    await server.look()
+    await server.poll()
     yield server
     server.close()
 
@@ -46,7 +46,7 @@ async def test_a_session_closed_while_a_statement_is_parsed_raises_server_gone_e
     server: Server,
 ) -> None:
     await server.run("set client_min_messages = notice", (), 5, False)
-    with pytest.raises(ServerGoneError):
+    with pytest.raises(ServerUnavailableError):
         await server.run(f'select 1 as "{LONG}"', (), 5, False)
 
 

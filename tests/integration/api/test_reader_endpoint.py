@@ -7,7 +7,7 @@ import asyncio
 import contextlib
 
 from api.database.server import Server
-from api.database.states import ServerGoneError
+from api.database.states import ServerUnavailableError
 from common.settings import Settings
 from ops.deployment.install import addresses
 from tests.support.balancer import balancer
@@ -42,14 +42,14 @@ async def test_behind_a_load_balancer_the_api_reads_only_from_the_server_that_it
         settings = settings_for(primary, endpoint, **login)
         server = Server(settings.hosts[0], settings, lambda: None, lambda: None)
         while server.state == "gone":
-            await server.look()
+            await server.poll()
         question = "select pg_is_in_recovery(), pg_sleep(0.05)"
         # Each concurrent call opens its own connection, which may lead to either server.
         calls = [server.run(question, [], 60, False) for _ in range(6)]
         answers = []
         for call in asyncio.as_completed(calls):
             # A call that reaches the wrong server fails. The API would retry it elsewhere.
-            with contextlib.suppress(ServerGoneError):
+            with contextlib.suppress(ServerUnavailableError):
                 answers.append((await call)[0][0])
         assert set(answers) == {server.state == "standby"}
         server.close()

@@ -58,7 +58,7 @@ async def test_a_write_goes_before_waiting_reads_even_if_their_queue_is_full() -
 
 
 async def test_a_waiting_call_times_out_with_503(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(lanes, "PATIENCE", 0.01)
+    monkeypatch.setattr(lanes, "MAX_WAIT", 0.01)
     queue = Lanes(2)
     fill(queue, 1)
     with pytest.raises(RequestError) as raised:
@@ -69,7 +69,7 @@ async def test_a_waiting_call_times_out_with_503(monkeypatch: pytest.MonkeyPatch
 
 
 async def test_an_sos_keeps_waiting_after_an_ordinary_call_has_timed_out(monkeypatch):
-    monkeypatch.setattr(lanes, "PATIENCE", 0.01)
+    monkeypatch.setattr(lanes, "MAX_WAIT", 0.01)
     queue = Lanes(2)
     assert queue.enter(False)
     assert queue.enter(True)

@@ -70,7 +70,7 @@ class _CutShort:
 
     async def fetch(self, *_: Any, **__: Any) -> list[Any]:
         self.server._not_on_standbys.add(cast(Any, self))
-        self.server._mark_gone()
+        self.server._mark_unavailable()
         return []
 
     def is_closed(self) -> bool:

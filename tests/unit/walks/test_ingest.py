@@ -143,7 +143,7 @@ async def test_a_full_queue_refuses_with_503(
 async def test_a_waiting_call_times_out(
     collector: GroupCommit, primary: Primary, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(batches, "PATIENCE", 0.01)
+    monkeypatch.setattr(batches, "MAX_WAIT", 0.01)
     await fill(collector)
     with pytest.raises(RequestError) as refused:
         await collector.record(CALLER, "c", 10)
