@@ -1,4 +1,4 @@
-"""Compare the cost of a walker's calls, and of upkeep, in databases with one and many towns."""
+"""Compare the cost of a walker's calls and of maintenance in databases with one and many towns."""
 
 from collections import defaultdict
 from pathlib import Path
@@ -29,7 +29,7 @@ def main() -> None:
             for title, site in sites.items()
         ]
         results += _calls(sites, is_planned_again=False) + _calls(sites, is_planned_again=True)
-        results += _upkeep(sites)
+        results += _maintenance(sites)
     write_result(Path(__file__).parent, "One town and many", results)
 
 
@@ -53,12 +53,12 @@ def _calls(sites: dict[str, Site], *, is_planned_again: bool) -> list[Result]:
     return results
 
 
-def _upkeep(sites: dict[str, Site]) -> list[Result]:
+def _maintenance(sites: dict[str, Site]) -> list[Result]:
     seconds: dict[tuple[str, str], list[float]] = defaultdict(list)
-    jobs = list(sites[ONE].upkeep())
+    jobs = list(sites[ONE].maintenance())
     for job in jobs * JOBS:
         for title in (ONE, THIRTY, FINE):
-            seconds[title, job].append(sites[title].upkeep()[job]())
+            seconds[title, job].append(sites[title].maintenance()[job]())
     ms = {key: 1000 * median(each) for key, each in seconds.items()}
     return [
         Result(

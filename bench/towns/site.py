@@ -1,4 +1,4 @@
-"""The calls and the upkeep whose CPU is measured in one database."""
+"""The calls and the maintenance whose CPU is measured in one database."""
 
 import json
 import subprocess
@@ -60,7 +60,7 @@ class Site:
                 self._db.execute("discard plans")
             yield _cpu_s(self._db, f"select {call}", values)
 
-    def upkeep(self) -> dict[str, Callable[[], float]]:
+    def maintenance(self) -> dict[str, Callable[[], float]]:
         """Return the jobs for one city or person. Each returns PostgreSQL's CPU seconds."""
         return {
             "rebuilding one city's risk": self._rebuild,

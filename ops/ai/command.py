@@ -12,7 +12,7 @@ import typer
 from ops.ai import invoices as ai_invoices
 from ops.ai import reconciling as ai_reconciling
 from ops.loading.crimes.decoding import Encoding
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(
@@ -81,11 +81,11 @@ def cost(
     begins, period = _period(of, "day" if day else "month" if month else None)
     periods = [period] if of or day or month else ["day", "month"]
     values = {"day": begins, "period": period, "periods": periods}
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         found = {
-            "budgets": upkeep.rows(connection, _BUDGETS, values),
-            "calls": upkeep.rows(connection, _CALLS, values),
-            "reviews": upkeep.rows(connection, _REVIEWS, values),
+            "budgets": maintenance.rows(connection, _BUDGETS, values),
+            "calls": maintenance.rows(connection, _CALLS, values),
+            "reviews": maintenance.rows(connection, _REVIEWS, values),
         }
     if as_json:
         typer.echo(json.dumps(found, default=str, indent=2))
@@ -125,7 +125,7 @@ def budget(
             f"{feature} is not a feature with a budget: write analysis, or '*' in quotes for all"
         )
     wanted = {"day": _dollars(day), "month": _dollars(month)}
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         with connection.transaction():
             for period, text in (("day", day), ("month", month)):
                 if text is None:
@@ -140,7 +140,7 @@ def budget(
                         [feature, period, wanted[period]],
                     )
         values = {"day": datetime.now(UTC).date(), "periods": ["day", "month"]}
-        rows = upkeep.rows(connection, _BUDGETS, values)
+        rows = maintenance.rows(connection, _BUDGETS, values)
     console.show(rows, as_json)
     if not any(row["feature"] == "*" for row in rows):
         typer.echo(
@@ -183,7 +183,7 @@ def reconcile(
         file, begins, None if rate is None else _rate(rate), project, encoding
     )
     span = f"{invoice.begins} until {invoice.ends}"
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         compared = ai_reconciling.compare(connection, invoice)
     if compared is None:
         raise OperatorError(

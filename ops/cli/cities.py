@@ -15,7 +15,7 @@ from ops.loading import first_route
 from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.feeds import adding
 from ops.loading.streets.outdated import outdated_maps
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.console import AsJson, DryRun, Yes, confirm, show
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
@@ -80,8 +80,11 @@ def add(
 @app.command("list")
 def list_cities(as_json: AsJson = False) -> None:
     """List the cities, each with its crime sources and the details that appear in alerts."""
-    with upkeep.connect() as connection:
-        cities, outdated = upkeep.rows(connection, _LIST, {"name": None}), outdated_maps(connection)
+    with maintenance.connect() as connection:
+        cities, outdated = (
+            maintenance.rows(connection, _LIST, {"name": None}),
+            outdated_maps(connection),
+        )
     show([city | {"needs_import": city["name"] in outdated} for city in cities], as_json)
 
 
@@ -91,11 +94,11 @@ def sources(
     as_json: AsJson = False,
 ) -> None:
     """List the crime sources, with their number of crimes, period covered and load time."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         if name is not None:
             name = stored_name(connection, name)
             city_id_of(connection, name)
-        show(upkeep.rows(connection, _SOURCES, {"name": name}), as_json)
+        show(maintenance.rows(connection, _SOURCES, {"name": name}), as_json)
 
 
 @app.command("set")
@@ -125,7 +128,7 @@ def set_facts(
         )
     if emergency_number and not re.fullmatch(r"\+?[0-9]{2,15}", emergency_number):
         raise OperatorError("--emergency-number takes only digits, such as 112")
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         name = stored_name(connection, name)
         city_id_of(connection, name)
         known = "select from core.countries where country = %s"
@@ -135,7 +138,7 @@ def set_facts(
                 "for the United Kingdom"
             )
         connection.execute(_SET, {"name": name, **changes})
-        show(upkeep.rows(connection, _LIST, {"name": name}), as_json)
+        show(maintenance.rows(connection, _LIST, {"name": name}), as_json)
 
 
 @app.command()
@@ -148,7 +151,7 @@ def rename(
     new_name = new_name.strip()
     if not new_name:
         raise OperatorError("a city needs a name")
-    with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
+    with maintenance.connect() as connection, connection.transaction(force_rollback=dry_run):
         city_id = city_id_of(connection, name)
         if stored_name(connection, new_name) not in (new_name, stored_name(connection, name)):
             raise OperatorError(
@@ -160,7 +163,7 @@ def rename(
             raise OperatorError(
                 f"a city {new_name!r} already exists: choose another name"
             ) from None
-        [city] = upkeep.rows(connection, _LIST, {"name": new_name})
+        [city] = maintenance.rows(connection, _LIST, {"name": new_name})
     typer.echo(f"{'Would rename' if dry_run else 'Renamed'} {name} to {new_name}.")
     typer.echo(
         f"Alerts and pages call it {city['display_name']}. `saferoute cities set` changes that."
@@ -173,7 +176,7 @@ def remove(name: Name, dry_run: DryRun = False, yes: Yes = False) -> None:
 
     People's walks, alerts and reports stay. So do crimes that another city has imported too.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         name = stored_name(connection, name)
         if _has_only_regions_left(connection, name):
             confirm(f"Remove the empty regions of {name}?", yes or dry_run)
@@ -197,7 +200,7 @@ def remove_source(
 
     This also removes the source's rejected rows, and the record of the area and period it covers.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         name = stored_name(connection, name)
         city_id = city_id_of(connection, name)
         known = _sources_of(connection, city_id)
@@ -227,7 +230,7 @@ def remove_areas(
     yes: Yes = False,
 ) -> None:
     """Remove a layer of wards or districts from a city. No crime is removed."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         city_id = city_id_of(connection, name)
         listed = "select distinct layer from core.areas where city_id = %s order by 1"
         layers = [each for (each,) in connection.execute(listed, [city_id])]
@@ -243,7 +246,7 @@ def remove_areas(
 
 def _remove_city(connection: psycopg.Connection, name: str, *, dry_run: bool, yes: bool) -> None:
     city_id = city_id_of(connection, name)
-    [city] = upkeep.rows(connection, _LIST, {"name": name})
+    [city] = maintenance.rows(connection, _LIST, {"name": name})
     confirm(f"Remove {name} with its map, layers and crimes?", yes or dry_run)
     with connection.transaction(force_rollback=dry_run):
         removed = _remove_crimes(connection, city_id, city["sources"])
@@ -264,7 +267,7 @@ def _remove_crimes(
         from unnest(%s::text[]) as s
     """
     with bar("Removing crimes"):
-        return upkeep.rows(connection, query, [city_id, chosen])
+        return maintenance.rows(connection, query, [city_id, chosen])
 
 
 def _report(name: str, removed: list[dict[str, Any]], dry_run: bool) -> None:

@@ -4,7 +4,7 @@ import psycopg
 
 from common.security.tls import TlsError
 from common.settings.file import SettingsFileError
-from ops.shared import logins, upkeep
+from ops.shared import logins, maintenance
 from ops.shared.errors import OperatorError
 
 
@@ -17,5 +17,7 @@ def explain(error: Exception) -> str | None:
         return logins.explain_failure(error)
     # A DBA's own constraint, trigger or view can make PostgreSQL refuse any statement.
     if isinstance(error, psycopg.Error) and error.sqlstate is not None:
-        return f"PostgreSQL refused a statement: {upkeep.explain(error)}. See `saferoute check`"
+        return (
+            f"PostgreSQL refused a statement: {maintenance.explain(error)}. See `saferoute check`"
+        )
     return None

@@ -7,7 +7,7 @@ import typer
 from typer import Argument, Option
 
 from ops.loading.city_names import stored_name
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.console import AsJson, DryRun, Yes, confirm, printable, show
 from ops.shared.errors import OperatorError
 
@@ -36,8 +36,11 @@ order by f.feature_id
 @app.command("list")
 def list_layers(as_json: AsJson = False) -> None:
     """List the layers, with the number of their features and of those that match nothing."""
-    with upkeep.connect() as connection:
-        show(upkeep.rows(connection, "select * from ops.layers order by city, layer", []), as_json)
+    with maintenance.connect() as connection:
+        show(
+            maintenance.rows(connection, "select * from ops.layers order by city, layer", []),
+            as_json,
+        )
 
 
 @app.command("show")
@@ -50,15 +53,15 @@ def show_features(
     as_json: AsJson = False,
 ) -> None:
     """List a layer's features, with the city's times. `reopen_way` takes the ids of `operator`."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         layer = _find(connection, name, city)
-        show(upkeep.rows(connection, _FEATURES, [layer["city"], name, unmatched]), as_json)
+        show(maintenance.rows(connection, _FEATURES, [layer["city"], name, unmatched]), as_json)
 
 
 @app.command()
 def remove(name: Name, city: City = None, dry_run: DryRun = False, yes: Yes = False) -> None:
     """Remove a layer. Walks become what they would be without it."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         layer = _find(connection, name, city)
         what = f"the layer {name} of {layer['city']}, with its {layer['features']:,} features"
         if not dry_run:
@@ -69,7 +72,7 @@ def remove(name: Name, city: City = None, dry_run: DryRun = False, yes: Yes = Fa
 
 def _find(connection: psycopg.Connection, name: str, city: str | None) -> dict[str, Any]:
     query = "select * from ops.layers where layer = %s and city = coalesce(%s, city) order by city"
-    found = upkeep.rows(connection, query, [name, city and stored_name(connection, city)])
+    found = maintenance.rows(connection, query, [name, city and stored_name(connection, city)])
     if not found:
         raise OperatorError(f"there is no layer {name}: `saferoute layers list` shows them")
     if len(found) > 1:

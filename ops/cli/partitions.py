@@ -13,9 +13,9 @@ from psycopg.rows import dict_row
 
 from ops.database import risk
 from ops.database.partitions import (
+    daily_run,
     detaching,
     health,
-    maintenance,
     partman_tools,
     regions,
     restore,
@@ -23,7 +23,7 @@ from ops.database.partitions import (
     walker_indexes,
 )
 from ops.people import deletions, expiry
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 _DELETING_S = 1200
@@ -50,8 +50,8 @@ def list_periods(
     For each period, it shows the time bounds (UTC), the state, the number of leaf partitions, the
     estimated rows, the size in bytes and the archive.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
-        parent = upkeep.find_set(connection, name).parent if name else None
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+        parent = maintenance.find_set(connection, name).parent if name else None
         cursor.execute(
             "select parent::text, lower_bound, upper_bound, state, leaves, row_estimate, bytes,"
             " archive, is_due from ops.partition_periods"
@@ -77,13 +77,13 @@ def maintain(
     fails, the others are still processed, and the exit code is 2. If another command, such as an
     export, holds the maintenance lock, it waits for up to an hour.
     """
-    with upkeep.connect() if dry_run else upkeep.exclusive("maintain") as connection:
-        entries = [upkeep.find_set(connection, name)] if name else None
-        entries = entries or upkeep.partition_sets(connection)
+    with maintenance.connect() if dry_run else maintenance.exclusive("maintain") as connection:
+        entries = [maintenance.find_set(connection, name)] if name else None
+        entries = entries or maintenance.partition_sets(connection)
         problems: list[str] = []
         expired = Counter[str]()
         if dry_run:
-            runs = [maintenance.preview(connection, entry) for entry in entries]
+            runs = [daily_run.preview(connection, entry) for entry in entries]
         else:
             # A step of the clock queues another run, which is refused while this one is at work.
             clock = None
@@ -101,13 +101,13 @@ def maintain(
 
 def _maintain(
     connection: psycopg.Connection,
-    entries: list[upkeep.PartitionSet],
+    entries: list[maintenance.PartitionSet],
     patience: float,
     expired: Counter[str],
     problems: list[str],
-) -> list[maintenance.Run]:
+) -> list[daily_run.Run]:
     """Run all steps once. Count the expired rows in `expired`, and add failures to `problems`."""
-    runs = [maintenance.maintain_set(connection, entry, patience) for entry in entries]
+    runs = [daily_run.maintain_set(connection, entry, patience) for entry in entries]
     # Retention comes first, so that no other step can use up its time.
     steps: dict[str, Callable[[], object]] = {
         "archives": partial(retention.delete_expired_archives, connection),
@@ -119,14 +119,14 @@ def _maintain(
         "risk": risk.refresh_risk,
     }
     for what, step in steps.items():
-        with upkeep.noting_failure(problems, what):
+        with maintenance.noting_failure(problems, what):
             step()
     if problems:
-        maintenance.record_problems(connection, problems)
+        daily_run.record_problems(connection, problems)
     return runs
 
 
-def _show(runs: list[maintenance.Run], expired: Counter[str]) -> None:
+def _show(runs: list[daily_run.Run], expired: Counter[str]) -> None:
     """Print the counts, who retired which periods, and how many rows each rule expired."""
     rows = [{**asdict(run), "problem": "yes, below" if run.problem else None} for run in runs]
     for row in rows:

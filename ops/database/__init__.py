@@ -1,1 +1,1 @@
-"""Database upkeep: the schema, partitions, backups, the quarantine and the analysts' views."""
+"""Database maintenance: the schema, partitions, backups, the quarantine and analysts' views."""

@@ -19,7 +19,7 @@ from psycopg.rows import dict_row
 from psycopg.types.json import Json
 
 from ops.database import risk
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
@@ -253,7 +253,7 @@ def replay_points(connection: psycopg.Connection, reason: str) -> Iterator[int]:
 @contextmanager
 def _session() -> Iterator[psycopg.Connection]:
     """Connect as the owner, and turn SQL's validation errors into OperatorError."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         try:
             yield connection
         except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:

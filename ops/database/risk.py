@@ -2,7 +2,7 @@
 
 import psycopg
 
-from ops.shared import priority, upkeep
+from ops.shared import maintenance, priority
 from ops.shared.progress import bar
 
 
@@ -43,6 +43,6 @@ def refresh_risk() -> None:
     Run this after you have edited the crime data by hand. The commands that change crime data
     update the scores themselves.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         priority.give_way(connection)
         refresh(connection)

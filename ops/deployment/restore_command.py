@@ -19,7 +19,7 @@ from ops.deployment.local import recovery as local_recovery
 from ops.deployment.local.profile import find_profile
 from ops.people import erasure
 from ops.servers import heartbeats
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -190,7 +190,7 @@ def _apply(file: Path, without: list[str]) -> None:
     plan.show()
     if plan.lacks_decisions:
         carry_over.confirm_lost_decisions(_WITHOUT)
-    with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
+    with step("Replaying decisions and alarms"), maintenance.exclusive() as connection:
         refused = carry_over.replay(connection, file, without)
         heartbeats.forget_all(connection)
     erasure.finish_open()

@@ -187,7 +187,7 @@ def _with_platform(function: Callable[..., Any], path: str, *, changes: bool) ->
         if getattr(given.get("context"), "invoked_subcommand", None) is None:
             settle(changes=changes)
             if changes:
-                settings_file.refuse_unsafe_upkeep()
+                settings_file.refuse_unsafe_maintenance()
             if path == "restore" and given["yes"] and service.is_meant() and os.geteuid() == 0:
                 service.start()
             if path.startswith(_USE_SERVERS_FILES):

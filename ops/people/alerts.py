@@ -6,7 +6,7 @@ from uuid import UUID
 import typer
 from psycopg.rows import dict_row
 
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(
@@ -35,7 +35,7 @@ def list_open(as_json: console.AsJson = False) -> None:
 
     The list names no person and no place.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         console.show(cursor.execute(_OPEN).fetchall(), as_json)
 
 
@@ -47,7 +47,7 @@ def resolve(
 
     Its contacts are told that the staff have closed it, and are asked to check on the walker.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         answer = connection.execute("select ops.resolve_alert(%s)", [alert]).fetchone()
     if answer != (True,):
         raise OperatorError(f"{alert} is not an open alert: `saferoute alerts list` lists them")
@@ -94,7 +94,7 @@ def replay(
         if found:
             typer.echo("Nothing was sent. Add --yes to send these messages again.", err=True)
         return
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         sent = [
             {"delivery_id": row["delivery_id"], "queued": answer[0]}
             for row in found
@@ -116,7 +116,7 @@ def verify(
 
     Exits with 1 if an event was changed, inserted or removed.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         known = "select from core.alerts where alert_id = %s"
         if alert and not connection.execute(known, [alert]).rowcount:
             raise OperatorError(f"There is no alert {alert}. Omit the id to verify all alerts.")
@@ -131,5 +131,5 @@ def verify(
 
 
 def _dead_letters(delivery: UUID | None, are_open: bool) -> list[dict[str, Any]]:
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         return cursor.execute(_DEAD, [delivery, are_open, delivery]).fetchall()

@@ -9,7 +9,7 @@ import psycopg
 import typer
 from psycopg.rows import dict_row
 
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="API keys for integrators: make, list, revoke.", no_args_is_help=True)
@@ -54,7 +54,7 @@ def create(
     """
     limits = [_limit(text) for text in limit or []]
     ends = expires.replace(tzinfo=UTC) if expires else None
-    with upkeep.connect() as connection, connection.transaction():
+    with maintenance.connect() as connection, connection.transaction():
         try:
             row = connection.execute(_CREATE, [name, contact, scope, ends]).fetchone()
             assert row is not None
@@ -76,7 +76,7 @@ def list_keys(as_json: console.AsJson = False) -> None:
 
     Expired and revoked keys are included.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         console.show(cursor.execute(_LIST).fetchall(), as_json)
 
 
@@ -90,7 +90,7 @@ def revoke(
     ],
 ) -> None:
     """Revoke a key immediately. It stays in the list."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         found = _find(connection, key)
         row = connection.execute("select ops.revoke_api_key(%s)", [found["api_key_id"]]).fetchone()
     assert row is not None

@@ -8,7 +8,7 @@ from psycopg import sql
 
 from ops.database.partitions import archive
 from ops.database.partitions.archive import Archive, Columns, Row, Watch
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _OPEN = """
@@ -132,7 +132,7 @@ def _rewrite(
 
 def _drop_drafts(connection: psycopg.Connection) -> None:
     """Drop the staging tables for rewritten archives, including those of a killed run."""
-    for each in upkeep.partition_sets(connection):
+    for each in maintenance.partition_sets(connection):
         connection.execute(sql.SQL("drop table if exists {}").format(_draft(each.parent)))
 
 
@@ -144,7 +144,7 @@ def _draft(parent: str) -> sql.Identifier:
 def _current_archives(connection: psycopg.Connection) -> dict[str, Archive]:
     return {
         entry.file_name: entry
-        for each in upkeep.partition_sets(connection)
+        for each in maintenance.partition_sets(connection)
         for entry in archive.archives(connection, each.parent)
     }
 

@@ -18,7 +18,7 @@ from ops.database.backups import beside
 from ops.database.partitions import adoption
 from ops.people import deletions, erasure, sessions
 from ops.people.export import export as write_export
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="Find, sign out, export or erase a person.", no_args_is_help=True)
@@ -54,7 +54,7 @@ def find(
     # Mail programs copy an address as `Name <address>` or `mailto:address`.
     text = re.sub(r"(?is)^.*<(.*)>$|^mailto:(.*)$", r"\1\2", text.strip())
     normalise = "select coalesce(core.phone_number(%(text)s), core.mailbox(%(text)s))"
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         printable = text.encode(errors="replace").decode().replace("\0", "?")
         ((plain,),) = connection.execute(normalise, {"text": printable}).fetchall()
         if plain is None:
@@ -89,7 +89,7 @@ def sign_out(user: User) -> None:
             f"cannot end the person's sessions, because Redis failed: {error}. Check "
             "`saferoute status`, then run the command again"
         ) from error
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         connection.execute("select core.remove_devices(%s, null, null)", [user_id])
     typer.echo(f"Sessions ended: {ended}.")
 
@@ -112,7 +112,7 @@ def erase(
     interrupted, run it again. An id that was never known is refused.
     """
     user_id = _known_user_id(user)
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         query = "select from core.alerts where user_id = %s and ended_at is null and not is_drill"
         if connection.execute(query, [user_id]).rowcount:
             typer.echo(
@@ -127,15 +127,15 @@ def erase(
         typer.echo(f"The erasure does not reach your table {table}: {remedy}.", err=True)
     _warn_of_restores()
     if dry_run:
-        with upkeep.connect() as connection:
+        with maintenance.connect() as connection:
             console.show(erasure.count(connection, user_id), as_json)
         return
     if save is not None:
         _refuse_existing(save)
     console.confirm("Erase this person? It cannot be undone.", yes)
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         # A day that pg_partman has just made for another role could not be searched.
-        adoption.adopt(connection, upkeep.find_set(connection, "journey_points"))
+        adoption.adopt(connection, maintenance.find_set(connection, "journey_points"))
         try:
             receipt, out_of_reach = erasure.erase(connection, user_id, wait)
         except psycopg.errors.InsufficientPrivilege as error:
@@ -166,7 +166,7 @@ def finish_deletions(dry_run: console.DryRun = False, as_json: console.AsJson = 
     is left, as `erase` does, and completes the erasure's receipt. Data that an open alert still
     needs are left for a later run. The daily `partitions maintain` includes all of this work.
     """
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
+    with maintenance.connect() if dry_run else maintenance.exclusive() as connection:
         accounts, journeys = deletions.due(connection)
         if not dry_run:
             deletions.finish(connection)
@@ -191,7 +191,7 @@ def export(
     """
     user_id = _user_id(user)
     _refuse_existing(file)
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         manifest = write_export(connection, user_id, file, incomplete=incomplete)
     console.show(
         [
@@ -214,7 +214,7 @@ def receipt(
 
     The receipt is compared with the record in the database, and that record is printed.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         try:
             found = erasure.receipt(connection, UUID(which))
         except ValueError:
@@ -225,7 +225,7 @@ def receipt(
 
 def _known_user_id(text: str) -> UUID:
     user_id = _user_id(text)
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         try:
             row = connection.execute("select core.was_ever_known(%s)", [user_id]).fetchone()
         except psycopg.errors.InsufficientPrivilege:
@@ -262,7 +262,7 @@ def _warn_of_restores() -> None:
 
 
 def _person_of(copy: dict[str, Any]) -> UUID:
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         found = erasure.find(connection, str(copy.get("user_digest")))
     if found is None:
         raise OperatorError("the database has no data of the person on this erasure receipt")

@@ -13,7 +13,7 @@ from uuid import UUID
 import psycopg
 
 from ops.people import archives, erasure
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -44,14 +44,14 @@ def due(connection: psycopg.Connection) -> tuple[list[UUID], list[UUID]]:
 def finish(connection: psycopg.Connection, seconds: float = math.inf) -> None:
     """Run the erasures that are due, oldest first, and begin no further turn after `seconds`.
 
-    `connection` must come from `upkeep.exclusive()`. Raises OperatorError at the end if an erasure
-    failed or had no turn. The next run continues with those.
+    `connection` must come from `maintenance.exclusive()`. Raises OperatorError at the end if an
+    erasure failed or had no turn. The next run continues with those.
     """
     deadline = time.monotonic() + seconds
     accounts, journeys = due(connection)
     problems: list[str] = []
     if journeys:
-        with upkeep.noting_failure(problems):
+        with maintenance.noting_failure(problems):
             _finish_journeys(connection, journeys)
     turns = deque(_turns(accounts))
     while turns:
@@ -64,7 +64,7 @@ def finish(connection: psycopg.Connection, seconds: float = math.inf) -> None:
             break
         except (OperatorError, psycopg.Error) as error:
             if len(people) == 1:
-                problems.append(upkeep.explain(error))
+                problems.append(maintenance.explain(error))
             else:
                 # Take them one by one, so that one person's fault does not hold up the others.
                 turns.extendleft([user_id] for user_id in reversed(people))
@@ -83,7 +83,7 @@ def _finish_journeys(connection: psycopg.Connection, journeys: list[UUID]) -> No
         archives.remove_journeys(connection, journeys, advance)
     for turn in _turns(journeys):
         step = partial(connection.execute, "select core.finish_removed_journeys(%s)", [turn])
-        upkeep.patiently(connection, "deleted walks could not be erased", step)
+        maintenance.with_lock_retries(connection, "deleted walks could not be erased", step)
 
 
 def _turns(ids: list[UUID]) -> list[list[UUID]]:

@@ -16,7 +16,7 @@ from common.redis.client import RedisGoneError
 from ops.database.partitions import archive, repartition
 from ops.people import archives as person_archives
 from ops.people import proof, sessions
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar, step
 
@@ -47,7 +47,7 @@ def erase(
 ) -> tuple[Receipt, list[str]]:
     """Erase a person. Return the receipt, and an error message for each unreadable archive.
 
-    `connection` must come from `upkeep.exclusive()`, and `seconds` is how long to wait for
+    `connection` must come from `maintenance.exclusive()`, and `seconds` is how long to wait for
     replicas. Raise OperatorError if the erasure cannot be verified on every server, or if the
     person's sessions cannot be deleted from Redis. The erasure then stays unfinished, and the next
     run resumes it.
@@ -103,7 +103,7 @@ def erase_together(
 
 def finish_open() -> None:
     """Erase the people whom a restore has brought back, unless a hidden alert still needs them."""
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         if people := connection.execute(_OPEN).fetchall():
             with step("Repeating later erasures of people"):
                 for (user_id,) in people:
@@ -179,7 +179,7 @@ def _begin(connection: psycopg.Connection, user_id: UUID) -> UUID:
     [(walks,)] = connection.execute(query, [user_id])
     step = partial(connection.execute, "select core.begin_erasure(%s, %s)", [user_id, _STEP_WALKS])
     for _ in range(walks // _STEP_WALKS + 1):
-        [(erasure_id,)] = upkeep.patiently(
+        [(erasure_id,)] = maintenance.with_lock_retries(
             connection, "the erasure could not start during this person's upload", step
         )
     return UUID(str(erasure_id))
@@ -188,7 +188,7 @@ def _begin(connection: psycopg.Connection, user_id: UUID) -> UUID:
 def _remove(connection: psycopg.Connection, user_id: UUID, advance: archive.Watch) -> set[str]:
     """Delete the person's rows in short transactions, and return the tables that had any."""
     touched: set[str] = set()
-    while removed := upkeep.patiently(
+    while removed := maintenance.with_lock_retries(
         connection,
         _NOT_DELETED,
         lambda: connection.execute(_STEP, [user_id, STEP_ROWS]).fetchall(),
@@ -205,7 +205,7 @@ def _remove_leftovers(connection: psycopg.Connection, user_ids: list[UUID]) -> b
     statement = "select core.erase_leftovers(%s, %s::regclass, %s)"
     for user_id, leaf in product(user_ids, found):
         step = partial(connection.execute, statement, [user_id, leaf, STEP_ROWS])
-        while upkeep.patiently(connection, _NOT_DELETED, step).fetchone() != (0,):
+        while maintenance.with_lock_retries(connection, _NOT_DELETED, step).fetchone() != (0,):
             pass
     _vacuum(connection, set(found))
     return bool(found)

@@ -11,7 +11,7 @@ from psycopg.rows import class_row
 
 from common.settings import settings
 from ops.database.partitions import retention
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="How long personal data is kept.", no_args_is_help=True)
@@ -69,7 +69,7 @@ def show(as_json: console.AsJson = False) -> None:
 
     Write your privacy notice from this list. The time of positions includes their archives.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         found = rules(connection)
     if settings().own_servers:
         for name in ("backups", "redis_files"):
@@ -101,7 +101,7 @@ def choose(
     delete, and asks before it records a choice that deletes anything.
     """
     statement = "select core.choose_retention(%s)"
-    with upkeep.connect() as connection, connection.transaction(force_rollback=True):
+    with maintenance.connect() as connection, connection.transaction(force_rollback=True):
         connection.execute(statement, [archive_days])
         due, kept = _due(connection), rules(connection)["positions"].kept
     rows: list[dict[str, Any]] = [{"data": name, "expired": count} for name, count in due.items()]
@@ -111,7 +111,7 @@ def choose(
         return
     if any(due.values()):
         console.confirm("Delete these data? It cannot be undone.", yes)
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         connection.execute(statement, [archive_days])
     typer.echo(f"Positions are kept {kept}. The next `partitions maintain` deletes what is older.")
 
@@ -139,8 +139,10 @@ def apply_rules(connection: psycopg.Connection, expired: Counter[str]) -> None:
     while unfinished:
         name = unfinished.popleft()
         step = partial(_expire, connection, name)
-        with upkeep.noting_failure(problems, name):
-            if rows := upkeep.patiently(connection, f"expired {name} could not be deleted", step):
+        with maintenance.noting_failure(problems, name):
+            if rows := maintenance.with_lock_retries(
+                connection, f"expired {name} could not be deleted", step
+            ):
                 expired[name] += rows
                 unfinished.append(name)
     if problems:

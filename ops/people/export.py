@@ -51,7 +51,7 @@ def export(
 ) -> dict[str, Any]:
     """Write all of a person's data to a new private file, and return its manifest.
 
-    `connection` must come from `upkeep.exclusive()`, so that no archive disappears meanwhile.
+    `connection` must come from `maintenance.exclusive()`, so that no archive disappears meanwhile.
     Raises OperatorError if the person has no data, or if an archive is unreadable and `incomplete`
     is false.
     """
@@ -61,7 +61,7 @@ def export(
     archived = _load_archives(connection, user_id, missing)
     with _new_file(path) as file, zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as bundle:
         # Read all tables in one snapshot, so that the export is consistent. The archives cannot
-        # change meanwhile, because `upkeep.exclusive()` holds the maintenance lock.
+        # change meanwhile, because `maintenance.exclusive()` holds the maintenance lock.
         with connection.transaction():
             connection.execute("set transaction isolation level repeatable read")
             files = _write_tables(connection, user_id, bundle, archived)

@@ -8,7 +8,7 @@ import psycopg
 import typer
 from psycopg.rows import class_row
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="Test that SMS and e-mails go out.", no_args_is_help=True)
@@ -62,7 +62,7 @@ def send_test(
     Exits with 0 if a provider accepts it. Otherwise it says where the message stopped and what to
     do, and exits with 1.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         with connection.transaction():
             ((ahead,),) = connection.execute(_WAITING).fetchall()
             message = _enqueue(connection, to)

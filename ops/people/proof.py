@@ -8,7 +8,7 @@ from uuid import UUID
 import psycopg
 
 from common.settings import settings
-from ops.shared import standbys, upkeep
+from ops.shared import maintenance, standbys
 
 _TABLES = "select leaf::text, user_column, relation::text from core.user_tables()"
 _COUNT = "select core.count_user_rows(%s::regclass, %s, variadic %s::uuid[])"
@@ -89,7 +89,7 @@ def _count_on_replica(
 
     Return None if the server is the primary, and -1 if it has not reached `lsn` by the deadline.
     """
-    with upkeep.connect((host, port)) as replica:
+    with maintenance.connect((host, port)) as replica:
         query = "select pg_is_in_recovery(), pg_last_wal_replay_lsn() >= %s::pg_lsn"
         while True:
             is_replica, is_there = replica.execute(query, [lsn]).fetchone()  # type: ignore[misc]

@@ -9,7 +9,7 @@ import typer
 
 from common.security import own_tokens
 from common.settings import Settings, settings
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 LIFETIME = 12 * 3600
@@ -32,7 +32,7 @@ def token(
     """Print a token for development, or for an operator. It is valid for twelve hours."""
     if role not in _ROLES:
         # A DBA may have granted the API further roles. Signing must also work without a database.
-        with suppress(psycopg.OperationalError), upkeep.connect() as connection:
+        with suppress(psycopg.OperationalError), maintenance.connect() as connection:
             if not connection.execute(_IS_GRANTED, [role]).rowcount:
                 raise OperatorError(
                     f"the API has no role {role}: set --role to one of {', '.join(_ROLES)}"

@@ -17,7 +17,7 @@ from ops.plan.load import Load
 from ops.plan.model import Model, Range
 from ops.plan.runs import WAITS, Platform, Run
 from ops.plan.validation import BUSIEST
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 WALKS, _FEW = 240, 60
 LOADS: Mapping[str, Load] = {
@@ -90,7 +90,7 @@ def save(found: Mapping[str, Range], runs: Sequence[Run]) -> None:
     """Store the unit costs and the runs, so that later forecasts use them."""
     machine, commit = origin.machine(), origin.commit()
     source = f"saferoute plan calibrate: {machine}, commit {commit}"
-    with upkeep.connect() as connection, connection.transaction():
+    with maintenance.connect() as connection, connection.transaction():
         for name, each in found.items():
             connection.execute(_UPDATE, [each.low, each.likely, each.high, source, name])
         connection.execute(_INSERT, [machine, commit, Jsonb(runs)])

@@ -23,7 +23,7 @@ from common.providers.retry_after import wait_s
 from common.settings import settings
 from ops.loading.first_route import City
 from ops.people import erasure, token
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -131,7 +131,7 @@ class Walkers:
 
 def others() -> int:
     """Count the real people who are on a walk."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         row = connection.execute(_OTHERS, [PREFIX]).fetchone()
     return int(row[0]) if row else 0
 
@@ -148,7 +148,7 @@ def walkers(url: str, city: City, people: int, walks: int) -> Iterator[Walkers]:
 
 def erase() -> None:
     """Erase all simulated people."""
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         left = [row[0] for row in connection.execute(_SIMULATED_PEOPLE, _IDS)]
         if not left:
             return
@@ -161,7 +161,7 @@ def erase() -> None:
 def _begin(url: str, city: City, people: int, walks: int) -> Walkers:
     run = PREFIX + uuid.uuid4().hex[:12]
     ids = [uuid.UUID(f"{run}{nth:012x}") for nth in range(people)]
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         _add_contacts(connection, ids)
         trips = _trips(connection, city)
     tokens = [token.sign(settings(), "authenticated", user_id) for user_id in ids]

@@ -7,7 +7,7 @@ import psycopg
 
 from common.heartbeat import this_host
 from common.settings import settings
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 _FORGET_REMOVED = """
 select ops.forget_programs(host, name) from core.programs
@@ -22,7 +22,7 @@ def silent_among(wanted: Collection[str]) -> set[str]:
     Return none if the database cannot tell, because the programs must start even then.
     """
     host = this_host(settings())
-    with suppress(psycopg.Error), upkeep.connect() as connection:
+    with suppress(psycopg.Error), maintenance.connect() as connection:
         connection.execute(_FORGET_REMOVED, [host, list(wanted)])
         return {name for (name,) in connection.execute(_SILENT, [host])}
     return set()

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 import psycopg
 
 from common.settings import Settings, settings
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 _INSTALLED = "http://127.0.0.1:18000"
 """The URL that a new database starts with, from sql/schema/people/contacts/250_contacts.sql."""
@@ -48,7 +48,7 @@ def warning(server: tuple[str, int]) -> str | None:
     if not _is_reached_by_others(settings()):
         return None
     try:
-        with upkeep.connect(server) as connection:
+        with maintenance.connect(server) as connection:
             row = connection.execute("select public_url from core.site").fetchone()
     except psycopg.Error:
         # No warning is needed, because the status output already reports that the server is down.

@@ -11,7 +11,13 @@ from ops.shared.errors import OperatorError
 
 _HOSTS = "SAFEROUTE_DATABASE_HOSTS"
 _PASSWORDS = ("SAFEROUTE_ADMIN_PASSWORD", "SAFEROUTE_OWNER_PASSWORD")
-_OF_UPKEEP = ("backup_days", "backup_config", "backup_passphrase", "backup_to", "archive_directory")
+_OF_MAINTENANCE = (
+    "backup_days",
+    "backup_config",
+    "backup_passphrase",
+    "backup_to",
+    "archive_directory",
+)
 """With the default of one of these, a command could delete backups early or misplace them."""
 
 
@@ -84,11 +90,11 @@ def refuse_to_apply_faults() -> None:
         raise OperatorError(mistake)
 
 
-def refuse_unsafe_upkeep() -> None:
+def refuse_unsafe_maintenance() -> None:
     """Raise OperatorError if a setting of backups or archives is bad, and nothing replaces it."""
     if not os.access(faults.last_good(environment_file()), os.R_OK):
         for fault in settings().faults:
-            if fault.name in _OF_UPKEEP:
+            if fault.name in _OF_MAINTENANCE:
                 raise OperatorError(fault.problem)
 
 

@@ -11,7 +11,7 @@ from email_validator import EmailNotValidError, validate_email
 
 from common.providers import gsm
 from common.settings import settings
-from ops.shared import optional, upkeep
+from ops.shared import maintenance, optional
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="The service's name and logo, and who may sign up.", no_args_is_help=True)
@@ -38,7 +38,7 @@ class SignUps(StrEnum):
 @app.command()
 def show() -> None:
     """Print the name, whether there is a logo, and who may sign up."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         [(name, has_logo, state, domains)] = connection.execute(_SHOW).fetchall()
     typer.echo(f"Name: {name}")
     typer.echo(f"Logo: {'your own' if has_logo else 'the installed one'}")
@@ -51,7 +51,7 @@ def set_name(
 ) -> None:
     """Set the name in all messages, pages and reports."""
     name = normalize("NFC", name).strip()
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         try:
             connection.execute("update core.branding set name = %s", [name])
         except (psycopg.errors.CheckViolation, UnicodeEncodeError) as error:
@@ -87,7 +87,7 @@ def set_logo(
     if remove == (file is not None):
         raise OperatorError("give either a picture's file or --remove; nothing was changed")
     icons = _icons(file) if file else [None, None, None]
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         connection.execute(_SET_LOGO, icons)
     show()
 
@@ -110,7 +110,7 @@ def set_sign_ups(
             "limited example.edu`; nothing was changed"
         )
     names = sorted({_domain(text) for text in domains or []})
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         connection.execute(
             "update core.sign_ups set state = %s, domains = %s", [state.value, names]
         )

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 WRITE = "select pg_logical_emit_message(true, 'test', '')::text"
 IS_FLUSHED = "select lsn > %s::pg_lsn from ops.wal_position()"
@@ -32,7 +32,7 @@ def test_a_group_of_uploads_commits_like_a_call(db, upload, default, used):
 def test_the_position_that_a_command_waits_for_covers_its_write(db, default, used):
     db.execute(f'alter database "{db.info.dbname}" set synchronous_commit = {default}')
     db.commit()
-    with upkeep.connect() as session:
+    with maintenance.connect() as session:
         for _ in range(5):
             written = session.execute(WRITE).fetchone()
             assert session.execute(IS_FLUSHED, written).fetchone() == (True,)

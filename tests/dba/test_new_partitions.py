@@ -6,7 +6,7 @@ import psycopg
 import pytest
 
 from tests.support.command import saferoute_here
-from tests.support.upkeep import POINTS, add_points, day, fingerprint, make_day
+from tests.support.maintenance import POINTS, add_points, day, fingerprint, make_day
 
 CHANGES = """
 alter table core.journey_points add kmh real generated always as (speed_mps * 3.6) stored,

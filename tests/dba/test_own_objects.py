@@ -8,8 +8,8 @@ import psycopg
 import pytest
 
 from tests.sql import test_pgtap
+from tests.support.maintenance import unguarded
 from tests.support.people import ANNA, BERT
-from tests.support.upkeep import unguarded
 
 WITH_A_STATEMENT = [
     "create function api.old() returns int return 1; grant all on function api.old to public",

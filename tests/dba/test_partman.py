@@ -7,8 +7,8 @@ import psycopg
 import pytest
 
 from tests.support.command import saferoute_here
+from tests.support.maintenance import POINTS, day, fingerprint, make_day, state, unguarded
 from tests.support.postgres import conninfo, wait_for_replay
-from tests.support.upkeep import POINTS, day, fingerprint, make_day, state, unguarded
 from tests.support.waiting import wait_for
 
 BY_HAND = "select partman.run_maintenance('core.journey_points', p_analyze := false)"

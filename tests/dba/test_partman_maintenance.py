@@ -10,8 +10,16 @@ import pytest
 
 from common.system.paths import REPOSITORY
 from tests.support.command import saferoute_here
+from tests.support.maintenance import (
+    POINTS,
+    day,
+    fingerprint,
+    maintenance_of,
+    make_day,
+    state,
+    unguarded,
+)
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
-from tests.support.upkeep import POINTS, day, fingerprint, make_day, state, unguarded, upkeep_of
 from tests.support.waiting import wait_for
 
 CRIMES = "core.crime_data"
@@ -217,7 +225,7 @@ def with_worker(primary, tmp_path):
     try:
         with (
             psycopg.connect(own.conninfo(TEMPLATE), autocommit=True) as db,
-            upkeep_of(db, tmp_path / "archive"),
+            maintenance_of(db, tmp_path / "archive"),
         ):
             yield db
     finally:

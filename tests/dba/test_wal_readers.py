@@ -12,8 +12,9 @@ import psycopg
 import pytest
 
 from ops.people import proof
-from ops.shared import upkeep
+from ops.shared import maintenance
 from tests.support.command import saferoute_here
+from tests.support.maintenance import maintenance_of
 from tests.support.postgres import (
     GIVEN_SERVER,
     OPTIONS,
@@ -23,7 +24,6 @@ from tests.support.postgres import (
     standby_of,
 )
 from tests.support.remedies import commands, concerns, lose_slot, run
-from tests.support.upkeep import upkeep_of
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.skipif(bool(GIVEN_SERVER), reason="it needs a server of its own")
@@ -83,11 +83,11 @@ def test_a_reader_stops_neither_retention_nor_an_erasure(
         command += ["-o", "publication_names=everything"]
     admin.execute(slot)
     late = "select 1 from pg_stat_replication where replay_lag > '10 ms'"
-    with reading(server, admin, *command), upkeep_of(admin, tmp_path):
+    with reading(server, admin, *command), maintenance_of(admin, tmp_path):
         wait_for(lambda: admin.execute(WRITE) and admin.execute(late).fetchone(), "a replay lag")
         done = saferoute_here("partitions", "retire", SAFEROUTE_MAX_REPLAY_LAG_S="0.001")
         assert done.returncode == 0, done.stderr
-        with upkeep.connect() as owner:
+        with maintenance.connect() as owner:
             [(lsn,)] = owner.execute("select pg_current_wal_flush_lsn()::text")
             evidence, unproven = proof.replicas(owner, [], lsn, 0)
         assert (unproven, evidence["replayed"]) == ([], {})
@@ -110,7 +110,7 @@ def test_a_lost_logical_slot_is_named_until_it_is_dropped(admin: psycopg.Connect
 def test_a_slot_is_no_concern_only_while_a_command_adds_its_replica(
     server: Primary, admin: psycopg.Connection
 ) -> None:
-    with upkeep.changing_replica(server.conninfo("postgres"), "new"):
+    with maintenance.changing_replica(server.conninfo("postgres"), "new"):
         admin.execute("select pg_create_physical_replication_slot('new', true)")
         assert problems(admin) == []
     start, *_, drop = commands(admin, "replicas", "new: It does not stream")

@@ -1,4 +1,4 @@
-"""The upkeep: commands, exports, erasures and every retention rule."""
+"""The maintenance: commands, exports, erasures and every retention rule."""
 
 from pathlib import Path
 

@@ -6,11 +6,11 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from tests.support.command import owners_environment
+from tests.support.maintenance import maintenance_of
 from tests.support.people import Town, town_of
 from tests.support.redis_cluster import TestCluster
-from tests.support.upkeep import upkeep_of
 from tests.support.workers import recorder, workers  # noqa: F401
 
 
@@ -19,7 +19,7 @@ def environment(db: psycopg.Connection, tmp_path: Path) -> Iterator[dict[str, st
     """Yield the environment with which maintenance commands reach this database."""
     db.autocommit = True
     db.execute("set timezone = 'UTC'")
-    with upkeep_of(db, tmp_path / "archive") as variables:
+    with maintenance_of(db, tmp_path / "archive") as variables:
         yield variables
 
 
@@ -40,11 +40,11 @@ def where(shared_db: psycopg.Connection) -> dict[str, str]:
 @pytest.fixture
 def owner(environment: dict[str, str]) -> Iterator[psycopg.Connection]:
     """The owner's connection, which holds the maintenance lock."""
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         yield connection
 
 
 @pytest.fixture
-def points(owner: psycopg.Connection) -> upkeep.PartitionSet:
+def points(owner: psycopg.Connection) -> maintenance.PartitionSet:
     """The partition set of positions."""
-    return upkeep.find_set(owner, "journey_points")
+    return maintenance.find_set(owner, "journey_points")

@@ -21,10 +21,10 @@ import psycopg
 import pytest
 
 from ops.database.partitions import archive_files, retention
-from ops.shared import upkeep
+from ops.shared import maintenance
 from tests.support.command import saferoute_here
+from tests.support.maintenance import POINTS, day, maintenance_of, make_day
 from tests.support.redis_cluster import TestCluster
-from tests.support.upkeep import POINTS, day, make_day, upkeep_of
 
 ANNA = UUID("0192f0c1-aaaa-4000-8000-000000000001")
 BERT = UUID("0192f0c1-bbbb-4000-8000-000000000002")
@@ -147,7 +147,7 @@ def town_of(db: psycopg.Connection, folder: Path, redis: TestCluster) -> Iterato
     """
     db.autocommit = True
     shutil.copytree(_archives().name, folder)
-    with pytest.MonkeyPatch.context() as patch, upkeep_of(db, folder) as environment:
+    with pytest.MonkeyPatch.context() as patch, maintenance_of(db, folder) as environment:
         for name, value in redis.settings.items():
             patch.setenv(name, value)
         yield Town(db, folder, {**environment, **redis.settings})
@@ -164,7 +164,7 @@ def settle(conninfo: str) -> None:
     """Insert the rows of Anna, Bert and other users, and archive three of the daily partitions."""
     with (
         psycopg.connect(conninfo, autocommit=True) as db,
-        upkeep_of(db, Path(_archives().name)),
+        maintenance_of(db, Path(_archives().name)),
     ):
         _settle(db)
 
@@ -189,8 +189,8 @@ def _settle(db: psycopg.Connection) -> None:
         "update core.journeys set points_from = %s where user_id = %s and started_at >= %s",
         [day(50), ANNA, day(1)],
     )
-    with upkeep.exclusive() as owner:
-        entry = upkeep.find_set(owner, POINTS)
+    with maintenance.exclusive() as owner:
+        entry = maintenance.find_set(owner, POINTS)
         for ago in (*ARCHIVED, WITHOUT_ANNA):
             period = retention.named(owner, entry, f"{day(ago):%Y-%m-%d}", early=True)
             retention.retire_period(owner, entry, period)

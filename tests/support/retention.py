@@ -5,8 +5,8 @@ from datetime import timedelta
 import psycopg
 
 from ops.database.partitions import retention
-from ops.shared import upkeep
-from tests.support.upkeep import (
+from ops.shared import maintenance
+from tests.support.maintenance import (
     day,
 )
 
@@ -15,6 +15,6 @@ PERIOD = f"{START:%Y-%m-%d}"
 WEEK = timedelta(days=7)
 
 
-def retire(owner: psycopg.Connection, entry: upkeep.PartitionSet) -> retention.Retired:
+def retire(owner: psycopg.Connection, entry: maintenance.PartitionSet) -> retention.Retired:
     period = retention.named(owner, entry, PERIOD, early=True)
     return retention.retire_period(owner, entry, period)

@@ -1,6 +1,6 @@
 """`saferoute refresh-analytics`: update the counts behind the analysts' views."""
 
-from ops.shared import priority, upkeep
+from ops.shared import maintenance, priority
 from ops.shared.progress import bar
 
 _STEP = 500
@@ -37,7 +37,7 @@ def refresh_analytics() -> None:
     """
     # Take the maintenance lock, so that no user is erased meanwhile. A concurrent erasure could
     # miss the rows that this command adds for that user.
-    with upkeep.exclusive("refresh-analytics") as connection:
+    with maintenance.exclusive("refresh-analytics") as connection:
         priority.give_way(connection)
         connection.execute("select core.refresh_city_cells()")
         (today,) = connection.execute("select date_trunc('day', now(), 'UTC')").fetchone()  # type: ignore[misc]
@@ -57,6 +57,6 @@ def refresh_analytics() -> None:
         connection.execute(_END, [today])
     # A statement on a single partition of crimes fires no trigger. The comparison may wait for an
     # import, so it runs without the maintenance lock.
-    with upkeep.connect() as connection, bar("Comparing the published crimes"):
+    with maintenance.connect() as connection, bar("Comparing the published crimes"):
         priority.give_way(connection)
         connection.execute("select core.publish_crimes()")

@@ -16,7 +16,7 @@ from common.settings import settings
 from ops.database.partitions import client_programs
 from ops.database.schema.drift import SCHEMAS
 from ops.servers import programs
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _ENTRY = re.compile(r"^\d+; \d+ \d+ (.*)$", re.MULTILINE)
@@ -91,9 +91,11 @@ def recreate_own(gone: Dropped) -> None:
         return
     try:
         with psycopg.connect(settings().admin_conninfo, autocommit=True) as admin:
-            upkeep.patiently(admin, "They were skipped", lambda: admin.execute(gone.own))
+            maintenance.with_lock_retries(
+                admin, "They were skipped", lambda: admin.execute(gone.own)
+            )
     except (OperatorError, psycopg.Error) as error:
-        typer.echo(f"Could not recreate your own objects: {upkeep.explain(error)}.", err=True)
+        typer.echo(f"Could not recreate your own objects: {maintenance.explain(error)}.", err=True)
 
 
 def still_missing(copy: psycopg.Connection, live: psycopg.Connection, gone: Dropped) -> list[str]:

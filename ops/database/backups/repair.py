@@ -11,7 +11,7 @@ from common.settings.addresses import host_and_port
 from ops.database.backups import beside, carry_over, dropped, repair_tables, unrepaired
 from ops.database.backups.repair_periods import PeriodRepair
 from ops.database.backups.repair_tables import BUSY, Outcome, Table, exists
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -57,8 +57,8 @@ def repair(
     earlier = _providers_copy(source) if source else beside.running().conninfo
     try:
         with (
-            psycopg.connect(earlier, autocommit=True, options=upkeep.OPTIONS) as copy,
-            upkeep.exclusive() as live,
+            psycopg.connect(earlier, autocommit=True, options=maintenance.OPTIONS) as copy,
+            maintenance.exclusive() as live,
         ):
             if not exists(copy, "manual_rows") or repair_tables.later(
                 copy, live, "installed_files", _VERSION
@@ -141,7 +141,9 @@ def _repair(
         if commits:
             with carry_over.warnings_shown(live):
                 resume = "select core.resume_alarms()"
-                upkeep.patiently(live, "Open alerts were skipped", lambda: live.execute(resume))
+                maintenance.with_lock_retries(
+                    live, "Open alerts were skipped", lambda: live.execute(resume)
+                )
             dropped.recreate_own(gone)
     for damage in damages:
         if damage.table.partition_set:

@@ -15,7 +15,7 @@ from psycopg import sql
 from ops.database import risk
 from ops.database.backups import repair_tables
 from ops.database.backups.repair_tables import Damage, Outcome
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.progress import bar
 
 BATCH_ROWS = 50_000
@@ -89,7 +89,9 @@ class PeriodRepair:
                 continue
             if self.commits and not is_whole:
                 reopen = partial(self.live.execute, _REOPEN, [self._set, lower, prefixes])
-                ((period,),) = upkeep.patiently(self.live, f"{name} was not recreated", reopen)
+                ((period,),) = maintenance.with_lock_retries(
+                    self.live, f"{name} was not recreated", reopen
+                )
             outcome = Outcome(name, self.damage.everywhere, recreated=not is_whole)
             if groups := self._summary(self.copy, earlier) - self._summary(self.live, period):
                 self._fill(earlier, period, sorted(groups), outcome)
@@ -114,7 +116,7 @@ class PeriodRepair:
             [name for (name,) in self.copy.execute(_IMPORTED)] if self._set == _CRIMES else []
         )
         values = [self._set, period, erased, imported, self.damage.everywhere, self.commits]
-        write = partial(upkeep.rows, self.live, _REPAIR, values)
+        write = partial(maintenance.rows, self.live, _REPAIR, values)
         with bar(outcome.name, sum(rows for _, rows, _ in groups)) as advance:
             for keys, rows in _batches(groups):
                 source = sql.SQL("{} where {} = any({})").format(
@@ -124,7 +126,9 @@ class PeriodRepair:
                 repair_tables.transfer(
                     self.copy, self.live, self.damage.table.columns, source, "batch"
                 )
-                (counts,) = upkeep.patiently(self.live, f"{outcome.name} is incomplete", write)
+                (counts,) = maintenance.with_lock_retries(
+                    self.live, f"{outcome.name} is incomplete", write
+                )
                 outcome.add(**counts)
                 advance(rows)
         if self.commits and outcome.brought_back:

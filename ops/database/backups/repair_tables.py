@@ -11,7 +11,7 @@ from psycopg import sql
 from tenacity import retry, retry_if_exception_type, stop_after_attempt, wait_random
 
 from ops.database.backups.dropped import Dropped
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 # A deletion cascades to the tables that refer to its table, so those are repaired after it.
 _TABLES = """
@@ -120,7 +120,7 @@ class Outcome:
 
 def find(connection: psycopg.Connection, names: list[str]) -> list[Table]:
     """Return these tables and those to which their deletions cascade, parents first."""
-    return [Table(**row) for row in upkeep.rows(connection, _TABLES, [names])]
+    return [Table(**row) for row in maintenance.rows(connection, _TABLES, [names])]
 
 
 def exists(connection: psycopg.Connection, table: str) -> bool:
@@ -222,7 +222,7 @@ def mend(
         _fetch(copy, live, table, "earlier", sql.SQL("true"))
         name = sql.Identifier("core", table.name).as_string(live)
         values = [name, erased, noted, damage.columns, damage.everywhere, damage.refills]
-        outcome.add(**upkeep.rows(live, _REPAIR, values)[0])
+        outcome.add(**maintenance.rows(live, _REPAIR, values)[0])
         live.execute("drop table pg_temp.earlier")
         if outcome.recreated:
             _register(live, table, name)

@@ -8,7 +8,7 @@ converts them without data loss, in transactions that last milliseconds.
 
 import psycopg
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _PLAIN = """
@@ -20,7 +20,7 @@ where c.relkind = 'r' order by p.lower_bound
 """
 
 
-def adopt(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> int:
+def adopt(connection: psycopg.Connection, entry: maintenance.PartitionSet) -> int:
     """Subpartition each plain time partition by region, and return how many were converted.
 
     Rows are copied only if a partition's time bounds are misaligned, or if another role created
@@ -29,7 +29,7 @@ def adopt(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> int:
     plain = connection.execute(_PLAIN, {"parent": entry.parent}).fetchall()
     if not plain:
         return 0
-    upkeep.patiently(
+    maintenance.with_lock_retries(
         connection,
         f"partitions of {entry.name} that pg_partman created could not be replaced",
         lambda: connection.execute("select core.realign_periods(%s)", [entry.parent]),
@@ -46,7 +46,7 @@ def adopt(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> int:
     return len(plain)
 
 
-def _plain(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> list[int]:
+def _plain(connection: psycopg.Connection, entry: maintenance.PartitionSet) -> list[int]:
     rows = connection.execute(_PLAIN, {"parent": entry.parent}).fetchall()
     for _, name, owner, wanted in rows:
         if owner != wanted:
@@ -58,9 +58,9 @@ def _plain(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> list[i
 
 
 def _step(
-    connection: psycopg.Connection, entry: upkeep.PartitionSet, function: str, period: int
+    connection: psycopg.Connection, entry: maintenance.PartitionSet, function: str, period: int
 ) -> None:
-    upkeep.patiently(
+    maintenance.with_lock_retries(
         connection,
         f"a partition of {entry.name} could not be divided into regions",
         lambda: connection.execute(f"select {function}(%s, %s::oid)", [entry.parent, period]),

@@ -20,7 +20,7 @@ from psycopg.rows import class_row
 from psycopg.types.json import Jsonb
 
 from ops.database.partitions import archive_files
-from ops.shared import priority, upkeep
+from ops.shared import maintenance, priority
 from ops.shared.errors import OperatorError
 
 _COLUMNS = """
@@ -136,7 +136,7 @@ def write(
     The new archive supersedes an earlier archive of the same partition if the earlier archive's
     rows are still in `table`. That happens in two cases: the partition was never dropped after
     being archived, or the earlier archive was restored into it. `connection` must come from
-    `upkeep.exclusive()`.
+    `maintenance.exclusive()`.
     """
     return _write(
         connection,
@@ -266,7 +266,7 @@ def _write(
         # The row counts and the dump use the same snapshot, so that they agree despite concurrent
         # writes.
         (snapshot,) = connection.execute("select pg_export_snapshot()").fetchone()  # type: ignore[misc]
-        with upkeep.connect() as reader:
+        with maintenance.connect() as reader:
             priority.give_way(reader)
             reader.execute("begin isolation level repeatable read")
             reader.execute(sql.SQL("set transaction snapshot {}").format(snapshot))

@@ -21,7 +21,7 @@ import psycopg
 from common.settings import settings
 from common.system.paths import HOME
 from ops.database.partitions import client_programs
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 UNFINISHED = ".unfinished"
@@ -182,7 +182,7 @@ def _login(connection: psycopg.Connection) -> dict[str, str]:
         "PGDATABASE": info.dbname,
         "PGPASSWORD": info.password,
         "PGAPPNAME": "saferoute archive",
-        "PGOPTIONS": upkeep.OPTIONS,
+        "PGOPTIONS": maintenance.OPTIONS,
     }
 
 

@@ -8,9 +8,9 @@ is killed during that wait, the partition stays pending, and FINALIZE completes 
 import psycopg
 from psycopg import sql
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
-from ops.shared.upkeep import PartitionSet
+from ops.shared.maintenance import PartitionSet
 
 PATIENCE = 60.0
 """Seconds that a detach waits for other transactions that use the partitioned table. The wait does
@@ -42,7 +42,9 @@ def detach(
     # period alone. An ordinary detach still works if nobody holds the whole table.
     statement = f"alter table {entry.parent} detach partition {table}"
     what = f"the partition {table} could not be detached"
-    upkeep.patiently(connection, what, lambda: connection.execute(statement), attempts=5)
+    maintenance.with_lock_retries(
+        connection, what, lambda: connection.execute(statement), attempts=5
+    )
 
 
 def finish(connection: psycopg.Connection, entry: PartitionSet, patience: float = PATIENCE) -> None:
@@ -68,7 +70,7 @@ def free(connection: psycopg.Connection, table: str) -> None:
     attaches the partition.
     """
     statement = "select core.drop_foreign_keys(%s::regclass)"
-    upkeep.patiently(
+    maintenance.with_lock_retries(
         connection,
         f"the foreign keys of {table} could not be dropped",
         lambda: connection.execute(statement, [table]),

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 import typer
 from psycopg.rows import dict_row
 
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 
 _QUERY = """
 select * from ops.partition_health
@@ -26,8 +26,8 @@ def health(
     for two days. For monitoring, the exit code is 0 if no table is red, 1 if a table is red, and 2
     if the check itself failed. The view ops.partition_health documents each column.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
-        parent = upkeep.find_set(connection, name).parent if name else None
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+        parent = maintenance.find_set(connection, name).parent if name else None
         sets = [
             {**row, "parent": row["parent"].rpartition(".")[2]}
             for row in cursor.execute(_QUERY, [parent])
@@ -42,7 +42,7 @@ def health(
 
 def summary() -> str:
     """Return one line with the health state of every partitioned table."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         rows = connection.execute("select parent, state from ops.partition_health order by 1")
         states = [f"{parent.rpartition('.')[2]} {state}" for parent, state in rows]
     return f"Partitions: {', '.join(states)} (saferoute partitions health)"

@@ -10,9 +10,9 @@ from functools import partial
 import psycopg
 
 from common.settings import settings
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
-from ops.shared.upkeep import PartitionSet
+from ops.shared.maintenance import PartitionSet
 
 ATTEMPTS = 50
 """These take about ten seconds, which is as long as a signed-in person's call may last."""
@@ -35,13 +35,15 @@ def retire(
         return "pg_partman retires only the oldest period, and only once it has expired"
     attempts = min(ATTEMPTS, 1 + int(patience * _ATTEMPTS_A_SECOND))
     try:
-        if upkeep.patiently(connection, table, partial(_try, connection, entry, table), attempts):
+        if maintenance.with_lock_retries(
+            connection, table, partial(_try, connection, entry, table), attempts
+        ):
             return None
         return "pg_partman left it in place"
     except OperatorError:
         return "a reader outlasted the retries of pg_partman"
     except psycopg.errors.RaiseException as error:
-        return f"pg_partman failed: {upkeep.explain(error)}"
+        return f"pg_partman failed: {maintenance.explain(error)}"
     finally:
         connection.execute("reset search_path")
 
@@ -56,6 +58,6 @@ def _try(connection: psycopg.Connection, entry: PartitionSet, table: str) -> boo
 
 def _has_long_reader(standby: tuple[str, int], entry: PartitionSet) -> bool:
     """Return whether a transaction on this standby holds the table. One that is down has none."""
-    with suppress(psycopg.OperationalError), upkeep.connect(standby) as connection:
+    with suppress(psycopg.OperationalError), maintenance.connect(standby) as connection:
         return bool(connection.execute(_STANDBY_READERS, [entry.parent]).rowcount)
     return False

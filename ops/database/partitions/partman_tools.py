@@ -15,7 +15,7 @@ import typer
 
 from common.settings import settings
 from ops.servers.postgres import bin_directory
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
@@ -84,9 +84,9 @@ def tool(
         )
     _refuse_options(name, context.args)
     script = _script(name)
-    with upkeep.connect() as connection:
-        known = upkeep.partition_sets(connection)
-        sets = [upkeep.find_set(connection, only)] if only else known
+    with maintenance.connect() as connection:
+        known = maintenance.partition_sets(connection)
+        sets = [maintenance.find_set(connection, only)] if only else known
         is_good = _ACTIONS[name](connection, sets, [_PYTHON, str(script), *context.args])
     if not is_good:
         raise typer.Exit(1)
@@ -118,7 +118,7 @@ def _script(name: str) -> Path:
 
 
 def _check_unique(
-    connection: psycopg.Connection, sets: Sequence[upkeep.PartitionSet], command: Sequence[str]
+    connection: psycopg.Connection, sets: Sequence[maintenance.PartitionSet], command: Sequence[str]
 ) -> bool:
     """Print the duplicate logical keys of each partitioned table. Return True if there are none."""
     bad = []
@@ -134,7 +134,7 @@ def _check_unique(
 
 
 def _vacuum(
-    connection: psycopg.Connection, sets: Sequence[upkeep.PartitionSet], command: Sequence[str]
+    connection: psycopg.Connection, sets: Sequence[maintenance.PartitionSet], command: Sequence[str]
 ) -> bool:
     """Run the vacuum script on each time partition, rather than once on the top-level table.
 

@@ -12,7 +12,7 @@ import typer
 from psycopg.rows import dict_row
 
 from ops.database.partitions import repartition
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -63,13 +63,13 @@ def fill(dry_run: console.DryRun = False, as_json: console.AsJson = False) -> No
     partition for the row's time. If many rows belong to no region, regions are created for them.
     Reads and writes continue meanwhile.
     """
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
+    with maintenance.connect() if dry_run else maintenance.exclusive() as connection:
         if dry_run:
             with connection.transaction(force_rollback=True):
                 connection.execute(_ADD_REGIONS)
                 steps = repartition.plan(connection, "fill_plan")
         else:
-            upkeep.refuse_lagging_replica(connection)
+            maintenance.refuse_lagging_replica(connection)
             connection.execute(_ADD_REGIONS)
             steps = fill_leaves(connection)
         console.show([step.row() for step in steps], as_json)
@@ -96,7 +96,7 @@ def fill_after_import() -> None:
     A failure only prints a note, because the daily maintenance will move the rows later.
     """
     try:
-        with upkeep.exclusive() as connection:
+        with maintenance.exclusive() as connection:
             connection.execute("select core.add_default_leaf_regions('core.crime_data')")
             fill_leaves(connection)
     except OperatorError as problem:
@@ -109,7 +109,7 @@ def fill_after_import() -> None:
 def remove_regions_of(city: str) -> None:
     """Remove the regions that were created for a city, if no city or row uses them any more."""
     try:
-        with upkeep.exclusive() as connection:
+        with maintenance.exclusive() as connection:
             released = connection.execute("select core.release_regions(%s)", [city]).fetchall()
             kept = [prefix for (prefix,) in released if not _remove_region(connection, prefix)]
             query = "select from core.cities where name = %s"
@@ -137,7 +137,7 @@ def _remove_region(connection: psycopg.Connection, prefix: str) -> bool:
             drop = partial(
                 connection.execute, "select core.drop_empty_leaf(%s, %s)", [period, leaf]
             )
-            if upkeep.patiently(connection, period, drop).fetchone() != (True,):
+            if maintenance.with_lock_retries(connection, period, drop).fetchone() != (True,):
                 return False
             advance(1)
     # Delete the row in `core.regions` last, because the partition health check warns about leaf
@@ -153,7 +153,7 @@ def list_regions(as_json: console.AsJson = False) -> None:
     For each region, it shows the label and the number of leaf partitions, rows and bytes, summed
     over all partitioned tables and time partitions.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         cursor.execute(
             "select prefix, max(label) as label, count(leaf) as leaves,"
             " sum(row_estimate)::bigint as row_estimate, sum(bytes)::bigint as bytes"
@@ -183,7 +183,7 @@ def suggest(
     A merge is suggested if the regions that share a prefix together have fewer rows than a tenth of
     --rows in every period.
     """
-    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         cursor.execute(
             "select action, prefix, label, parent::text, busiest, row_estimate, share::float8,"
             " command from core.suggest_regions(%s)",
@@ -193,9 +193,9 @@ def suggest(
 
 
 def _change(action: str, prefix: str, dry_run: bool, as_json: bool) -> None:
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
+    with maintenance.connect() if dry_run else maintenance.exclusive() as connection:
         if not dry_run:
-            upkeep.refuse_lagging_replica(connection)
+            maintenance.refuse_lagging_replica(connection)
         # Update the list of regions before moving any rows, so that time partitions that are
         # created meanwhile already use the new regions.
         with connection.transaction(force_rollback=dry_run):

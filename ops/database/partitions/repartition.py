@@ -15,7 +15,7 @@ from typing import Any
 import psycopg
 from psycopg.rows import class_row
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
@@ -105,7 +105,7 @@ def carry_out(connection: psycopg.Connection, steps: Sequence[Step]) -> int:
         periods = bars.add_task("Periods", total=len(steps))
         for step in steps:
             bars.update(periods, description=step.period.rpartition(".")[2])
-            with upkeep.noting_failure(problems):
+            with maintenance.noting_failure(problems):
                 copied += repartition(connection, step)
             bars.advance(periods)
     _drop_checks(connection)
@@ -119,17 +119,21 @@ def repartition(connection: psycopg.Connection, step: Step) -> int:
 
     If the step fails, the old leaf partitions stay in use.
     """
-    number = upkeep.patiently(connection, step.period, lambda: _begin(connection, step))
+    number = maintenance.with_lock_retries(
+        connection, step.period, lambda: _begin(connection, step)
+    )
     try:
         copied = _copy(connection, number)
         _guard(connection, number)
         _compare(connection, number)
-        upkeep.patiently(connection, step.period, lambda: _swap(connection, number, step))
+        maintenance.with_lock_retries(
+            connection, step.period, lambda: _swap(connection, number, step)
+        )
     except (OperatorError, psycopg.Error, KeyboardInterrupt) as error:
         if not connection.closed:
             _abandon(connection, number)
         if isinstance(error, psycopg.Error) and not connection.closed:
-            reason = upkeep.explain(error)
+            reason = maintenance.explain(error)
             raise OperatorError(
                 f"could not repartition {step.period}: {reason}. Its partitions are unchanged, "
                 "so you can run the command again"
@@ -169,7 +173,7 @@ def _guard(connection: psycopg.Connection, number: int) -> None:
     locking it.
     """
     query = "select core.guard_default_leaf(%s)::text"
-    default = upkeep.patiently(
+    default = maintenance.with_lock_retries(
         connection,
         "the default partition could not be prepared",
         lambda: _value(connection, query, number),
@@ -201,7 +205,7 @@ def _catch_up(connection: psycopg.Connection, number: int) -> None:
     query = "select core.catch_up(%s, %s, true)"
     alone = partial(_value, connection, query, number, BATCH_ALONE)
     for _ in range(ROUNDS_ALONE):
-        if upkeep.patiently(connection, log, alone) < BATCH_ALONE:
+        if maintenance.with_lock_retries(connection, log, alone) < BATCH_ALONE:
             return
     raise OperatorError(
         "could not repartition, because rows change faster than they are copied: try again at a "
@@ -229,11 +233,11 @@ def _drop_checks(connection: psycopg.Connection) -> None:
     rows = connection.execute("select leaf::text from core.checked_leaves() as leaf").fetchall()
     for (leaf,) in rows:
         statement = f"alter table {leaf} drop constraint repartition_bounds"
-        upkeep.patiently(connection, leaf, partial(connection.execute, statement))
+        maintenance.with_lock_retries(connection, leaf, partial(connection.execute, statement))
 
 
 def _abandon(connection: psycopg.Connection, number: int) -> None:
-    upkeep.patiently(
+    maintenance.with_lock_retries(
         connection,
         f"the unfinished repartitioning {number} could not be undone",
         lambda: connection.execute("select core.abandon_repartition(%s)", [number]),

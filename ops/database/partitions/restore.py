@@ -16,10 +16,10 @@ import typer
 from ops.database import risk
 from ops.database.partitions import archive, detaching, retention
 from ops.database.partitions.archive import Archive, Watch
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
+from ops.shared.maintenance import PartitionSet
 from ops.shared.progress import bar
-from ops.shared.upkeep import PartitionSet
 
 KEEP_DAYS = 7
 _SUFFIX = "_restoring"
@@ -63,15 +63,15 @@ def restore(
     then. With --beside, crimes are restored unchanged. The archive is kept until the period is
     retired again.
     """
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
-        entry = upkeep.find_set(connection, name)
-        lower = upkeep.period_start(entry, period)
+    with maintenance.connect() if dry_run else maintenance.exclusive() as connection:
+        entry = maintenance.find_set(connection, name)
+        lower = maintenance.period_start(entry, period)
         restored = restore_period(
             connection, entry, lower, timedelta(days=keep_days), beside=beside, dry_run=dry_run
         )
     if not restored:
         where = "as a separate table" if beside else "in the database"
-        typer.echo(f"{entry.name} {upkeep.label(entry, lower)} already exists {where}.")
+        typer.echo(f"{entry.name} {maintenance.label(entry, lower)} already exists {where}.")
         return
     console.show([asdict(each) for each in restored], as_json)
 
@@ -89,7 +89,7 @@ def restore_period(
 
     A time partition has several archives if it was retired, recreated and retired again.
     """
-    label = upkeep.label(entry, lower)
+    label = maintenance.label(entry, lower)
     standing = next(
         (p for p in retention.periods(connection, entry) if p.lower_bound == lower), None
     )
@@ -107,7 +107,7 @@ def restore_period(
     ]
     if dry_run:
         return [_would_restore(entry, kept) for kept in missing]
-    upkeep.refuse_lagging_replica(connection)
+    maintenance.refuse_lagging_replica(connection)
     done = [_restore_archive(connection, entry, kept, keep, beside=beside) for kept in missing]
     if done and not beside:
         risk.refresh(connection)
@@ -119,7 +119,7 @@ def reattach_held(connection: psycopg.Connection, entry: PartitionSet) -> None:
     for lower, table in connection.execute(_DETACHED_EARLY, [entry.parent]).fetchall():
         detaching.free(connection, table)
         attach = partial(_reattach, connection, entry, lower, table)
-        upkeep.patiently(connection, f"{table} could not be attached again", attach)
+        maintenance.with_lock_retries(connection, f"{table} could not be attached again", attach)
 
 
 def _reattach(
@@ -154,7 +154,7 @@ def _restore_archive(
     beside: bool,
 ) -> Restored:
     """Load an archive into a new table, and attach it to its parent unless `beside` is true."""
-    label = upkeep.label(entry, kept.lower_bound)
+    label = maintenance.label(entry, kept.lower_bound)
     with bar(f"Restoring {entry.name} {label}", 2 * kept.row_count) as watch:
         table = _load(connection, kept, watch)
 
@@ -168,7 +168,7 @@ def _restore_archive(
         return row
 
     try:
-        erased, superseded, already_there, brought_back, stands_as = upkeep.patiently(
+        erased, superseded, already_there, brought_back, stands_as = maintenance.with_lock_retries(
             connection, f"{entry.name} {label} could not be restored", attempt
         )
     except psycopg.errors.IntegrityError as error:
@@ -246,7 +246,7 @@ def _attach(
     dry_run: bool,
 ) -> Restored:
     """Reattach a time partition that an operator or a killed run detached but did not drop."""
-    label = upkeep.label(entry, standing.lower_bound)
+    label = maintenance.label(entry, standing.lower_bound)
     table = standing.period
     assert table is not None
     if beside:
@@ -257,7 +257,7 @@ def _attach(
     if dry_run:
         counts, _ = archive.contents(connection, table)
         return Restored(entry.name, label, table, sum(counts.values()), 0, 0, 0, None)
-    upkeep.refuse_lagging_replica(connection)
+    maintenance.refuse_lagging_replica(connection)
     detaching.finish(connection, entry)
     detaching.free(connection, table)
     with bar(f"Archiving {entry.name} {label}") as watch:
@@ -279,12 +279,14 @@ def _attach(
             )
             return _reattach(connection, entry, standing.lower_bound, table)
 
-    superseded = upkeep.patiently(connection, f"{table} could not be attached", attempt)
+    superseded = maintenance.with_lock_retries(
+        connection, f"{table} could not be attached", attempt
+    )
     risk.refresh(connection)
     return Restored(entry.name, label, table, kept.row_count - superseded, 0, 0, superseded, until)
 
 
 def _would_restore(entry: PartitionSet, kept: Archive) -> Restored:
     archive.verify(kept)
-    label = upkeep.label(entry, kept.lower_bound)
+    label = maintenance.label(entry, kept.lower_bound)
     return Restored(entry.name, label, None, kept.row_count, 0, 0, 0, None)

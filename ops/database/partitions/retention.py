@@ -17,10 +17,10 @@ from psycopg.rows import class_row
 from ops.database import risk
 from ops.database.partitions import archive, archive_files, detaching, partman_retention
 from ops.database.partitions.archive import Archive, Watch
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
+from ops.shared.maintenance import PartitionSet
 from ops.shared.progress import bar
-from ops.shared.upkeep import PartitionSet
 
 _ATTEMPTS = 3
 PARTMAN = "pg_partman"
@@ -84,16 +84,16 @@ def retire(
     """
     if period and not dry_run:
         _confirm_if_early(name, period, early, yes)
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
-        entries = [upkeep.find_set(connection, name)] if name else None
-        entries = entries or upkeep.partition_sets(connection)
+    with maintenance.connect() if dry_run else maintenance.exclusive() as connection:
+        entries = [maintenance.find_set(connection, name)] if name else None
+        entries = entries or maintenance.partition_sets(connection)
         if not dry_run:
-            upkeep.refuse_lagging_replica(connection)
+            maintenance.refuse_lagging_replica(connection)
         done: list[Retired] = []
         problems: list[str] = []
         for entry in entries:
             if not dry_run:
-                with upkeep.noting_failure(problems):
+                with maintenance.noting_failure(problems):
                     detaching.finish(connection, entry, patience)
             chosen = _chosen(connection, entry, period, early)
             if period and chosen[0].state == "archived":
@@ -112,11 +112,11 @@ def retire(
 
 def _confirm_if_early(name: str | None, text: str, early: bool, yes: bool) -> None:
     """Ask before the maintenance lock is taken, so that no other command waits for the answer."""
-    with upkeep.connect() as connection:
-        entry = upkeep.find_set(connection, str(name))
+    with maintenance.connect() as connection:
+        entry = maintenance.find_set(connection, str(name))
         period = named(connection, entry, text, early=early)
         if period.state != "archived" and period not in due_periods(connection, entry):
-            label = upkeep.label(entry, period.lower_bound)
+            label = maintenance.label(entry, period.lower_bound)
             console.confirm(f"Drop {entry.name} {label} before its retention has passed?", yes)
 
 
@@ -131,7 +131,7 @@ def retire_periods(
     done = []
     # `detaching.finish` has already reported a period that is still being detached.
     for period in (each for each in chosen if each.state != "detaching"):
-        with upkeep.noting_failure(problems, upkeep.label(entry, period.lower_bound)):
+        with maintenance.noting_failure(problems, maintenance.label(entry, period.lower_bound)):
             done.append(retire_period(connection, entry, period, patience))
     return done
 
@@ -143,7 +143,7 @@ def retire_period(
     patience: float = detaching.PATIENCE,
 ) -> Retired:
     """Archive a time partition if it needs that, and drop it. Resume where a killed run stopped."""
-    label = upkeep.label(entry, period.lower_bound)
+    label = maintenance.label(entry, period.lower_bound)
     if period.state == "beside":
         return _drop_beside(connection, entry, period)
     table = period.period
@@ -185,7 +185,10 @@ def expired_archives(connection: psycopg.Connection) -> list[tuple[datetime, lis
 
 
 def delete_expired_archives(connection: psycopg.Connection) -> None:
-    """Delete the expired archives of positions. `connection` must come from `upkeep.exclusive`."""
+    """Delete the expired archives of positions.
+
+    `connection` must come from `maintenance.exclusive`.
+    """
     for _, names in expired_archives(connection):
         # Delete the files first. If we were killed in between, a file without a row would stay for
         # ever, and no erasure would find it.
@@ -231,9 +234,9 @@ def named(
     connection: psycopg.Connection, entry: PartitionSet, text: str, *, early: bool = False
 ) -> Period:
     """Return the time partition that `text` names. Raise OperatorError if it cannot be retired."""
-    lower = upkeep.period_start(entry, text)
+    lower = maintenance.period_start(entry, text)
     found = [each for each in periods(connection, entry) if each.lower_bound == lower]
-    label = upkeep.label(entry, lower)
+    label = maintenance.label(entry, lower)
     if not found:
         raise OperatorError(
             f"{entry.name} has no partition for {label}: see `saferoute partitions list`"
@@ -260,7 +263,9 @@ def _chosen(
 
 
 def _print_already_retired(entry: PartitionSet, period: Period) -> None:
-    typer.echo(f"{entry.name} {upkeep.label(entry, period.lower_bound)} has been retired already.")
+    typer.echo(
+        f"{entry.name} {maintenance.label(entry, period.lower_bound)} has been retired already."
+    )
 
 
 def _archive(
@@ -311,11 +316,11 @@ def _delete(
         connection.execute("select core.premake(%s::regclass)", [entry.parent])
 
     if table:
-        upkeep.patiently(connection, f"{table} could not be dropped", drop)
+        maintenance.with_lock_retries(connection, f"{table} could not be dropped", drop)
     if not period.is_due:
         # Phones may still upload positions of this day, so it needs an empty partition.
-        upkeep.patiently(connection, f"{table} could not be created again", premake)
-    label = upkeep.label(entry, period.lower_bound)
+        maintenance.with_lock_retries(connection, f"{table} could not be created again", premake)
+    label = maintenance.label(entry, period.lower_bound)
     [(is_kept,)] = connection.execute("select core.keeps_retired_tables(%s)", [entry.parent])
     state = "kept" if is_kept and period.is_due else "deleted"
     return Retired(entry.name, label, state, rows, period.bytes or 0, None, retired_by)
@@ -327,7 +332,7 @@ def _drop(connection: psycopg.Connection, kept: Archive, table: str) -> bool:
         row = connection.execute(statement, [kept.archive_id, table]).fetchone()
         return row == (True,)
 
-    return upkeep.patiently(connection, f"{table} could not be dropped", attempt)
+    return maintenance.with_lock_retries(connection, f"{table} could not be dropped", attempt)
 
 
 def _drop_beside(connection: psycopg.Connection, entry: PartitionSet, period: Period) -> Retired:
@@ -348,10 +353,10 @@ def _drop_beside(connection: psycopg.Connection, entry: PartitionSet, period: Pe
             for table in {kept.restored_as for kept in beside}:
                 connection.execute("select core.drop_beside(%s::regclass)", [table])
 
-    upkeep.patiently(connection, f"{period.period} could not be dropped", attempt)
+    maintenance.with_lock_retries(connection, f"{period.period} could not be dropped", attempt)
     return Retired(
         entry.name,
-        upkeep.label(entry, period.lower_bound),
+        maintenance.label(entry, period.lower_bound),
         "archived",
         sum(kept.row_count for kept in beside),
         sum(kept.file_bytes for kept in beside),
@@ -363,7 +368,7 @@ def _would_retire(connection: psycopg.Connection, entry: PartitionSet, period: P
     counts, _ = archive.contents(connection, period.period or "")
     return Retired(
         entry.name,
-        upkeep.label(entry, period.lower_bound),
+        maintenance.label(entry, period.lower_bound),
         period.state,
         sum(counts.values()),
         period.bytes or 0,

@@ -22,8 +22,8 @@ where datname = current_database() and xact_start < now() - make_interval(secs =
 def build(connection: psycopg.Connection, patience: float) -> None:
     """Build the missing indexes concurrently, because late positions may still arrive.
 
-    `connection` must come from `upkeep.exclusive()`. Raises OperatorError if a build has waited for
-    an older transaction for `patience` seconds.
+    `connection` must come from `maintenance.exclusive()`. Raises OperatorError if a build has
+    waited for an older transaction for `patience` seconds.
     """
     deadline = time.monotonic() + _SECONDS
     connection.execute(f"set lock_timeout = {round(patience * 1000)}")

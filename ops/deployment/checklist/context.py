@@ -11,7 +11,7 @@ from common.settings import Settings, environment_file
 from common.system.findings import Level
 from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 Verdicts = Iterator[tuple[Level, str] | tuple[Level, str, bool]]
 """The fields of each `Finding` after its subject."""
@@ -27,7 +27,7 @@ _idle: list[psycopg.Connection] = []
 def connect() -> Iterator[psycopg.Connection]:
     """Connect as the owner. The checks take turns, because a small server has few connections."""
     with _TURN, ExitStack() as stack:
-        connection = stack.enter_context(closing(_idle.pop() if _idle else upkeep.connect()))
+        connection = stack.enter_context(closing(_idle.pop() if _idle else maintenance.connect()))
         connection.execute("select set_config('statement_timeout', %s, false)", [f"{TIMEOUT_S}s"])
         yield connection
         if _shares_session.is_set():

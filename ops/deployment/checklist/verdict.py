@@ -8,7 +8,7 @@ from psycopg.types.json import Jsonb
 
 from common.system.findings import Finding, Level, Result
 from ops.deployment.checklist.context import connect
-from ops.shared import upkeep
+from ops.shared import maintenance
 
 _LEVELS: dict[str, Level] = {"green": "ok", "red": "problem"}
 
@@ -30,7 +30,7 @@ def fresh_probes() -> set[str]:
 def rows(host: str | None = None) -> list[dict[str, Any]]:
     """Return the rows of `ops.verdict`, worst first. Raises psycopg.Error."""
     with connect() as connection:
-        return upkeep.rows(connection, "select * from ops.verdict(p_host => %s)", [host])
+        return maintenance.rows(connection, "select * from ops.verdict(p_host => %s)", [host])
 
 
 def as_finding(row: Mapping[str, Any]) -> Finding:

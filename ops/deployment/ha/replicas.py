@@ -14,7 +14,7 @@ from ops.servers.identity import Identity
 from ops.servers.replica_status import ServerStatus
 from ops.servers.supervision import Supervisor
 from ops.servers.waiting import wait
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -215,7 +215,7 @@ def _changing(name: str) -> Iterator[None]:
     with ExitStack() as change:
         # A member must be able to start while there is no primary to tell.
         with suppress(psycopg.OperationalError):
-            change.enter_context(upkeep.changing_replica(settings().owner_conninfo, name))
+            change.enter_context(maintenance.changing_replica(settings().owner_conninfo, name))
         yield
 
 

@@ -11,7 +11,7 @@ from ops.database.schema import sources
 from ops.deployment.local.profile import Profile
 from ops.servers import passwords, standby_limits
 from ops.servers.nodes import Node
-from ops.shared import logins, upkeep
+from ops.shared import logins, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -47,7 +47,7 @@ def start_primary(profile: Profile) -> None:
 
 def start_standby(profile: Profile, node: Node) -> None:
     """Start a standby, copying the primary first if it is new or cannot catch up."""
-    with upkeep.changing_replica(_admin(profile.primary), node.name):
+    with maintenance.changing_replica(_admin(profile.primary), node.name):
         _start_standby(profile, node)
 
 

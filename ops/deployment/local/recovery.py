@@ -23,7 +23,7 @@ from ops.deployment.local.unfinished import changes, forget, note, read_note, wr
 from ops.people import erasure
 from ops.servers import heartbeats, passwords
 from ops.servers.postgres import Server
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -126,7 +126,7 @@ def restore(
             changed = startup.start_database(profile)
             refused = 0
             if planned:
-                with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
+                with step("Replaying decisions and alarms"), maintenance.exclusive() as connection:
                     refused = carry_over.replay(connection, changes(profile), without)
         except OperatorError as error:
             raise OperatorError(
@@ -183,7 +183,7 @@ def _finish(profile: Profile, changed: bool) -> None:
     # The restore is complete, so delete its note file now. If this command is interrupted after
     # this point, `saferoute stack up` is enough to start the remaining programs.
     forget(profile)
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         heartbeats.forget_all(connection)
     startup.start_services(profile, changed)
     try:

@@ -17,7 +17,7 @@ from ops.deployment.local.programs import supervisors_configuration
 from ops.servers import ports
 from ops.servers.nodes import Node
 from ops.servers.postgres import Server, run
-from ops.shared import logins, upkeep
+from ops.shared import logins, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -69,7 +69,7 @@ def add(profile: Profile, port: int | None) -> str:
         profile, node = _extend(profile, port)
     if node == profile.primary:
         raise OperatorError(f"Port {port} belongs to the primary database. Choose another --port.")
-    with upkeep.changing_replica(_admin(profile.primary), node.name):
+    with maintenance.changing_replica(_admin(profile.primary), node.name):
         profile.supervisor.update(supervisors_configuration(profile))
         databases.start_standby(profile, node)
     startup.start_ours(profile)
@@ -133,7 +133,7 @@ def remove(profile: Profile, node: Node) -> None:
 
 def finish_removal(profile: Profile, name: str) -> None:
     """Stop and delete a replica that the settings no longer list. It is safe to repeat."""
-    with upkeep.changing_replica(_admin(profile.primary), name):
+    with maintenance.changing_replica(_admin(profile.primary), name):
         startup.start_ours(profile)
         profile.supervisor.update(supervisors_configuration(profile))
         clear(profile, name)
@@ -235,7 +235,7 @@ def switch_over(profile: Profile, target: Node) -> float:
         old.server.become_standby()
     with ExitStack() as changes:
         for node in (*others, old):
-            changes.enter_context(upkeep.changing_replica(_admin(target), node.name))
+            changes.enter_context(maintenance.changing_replica(_admin(target), node.name))
         _promote(profile, target)
         seconds = time.monotonic() - began
         _repoint_standbys(profile, [*others, old])

@@ -11,7 +11,7 @@ from ops.loading.areas import guessing, naming, outlines, reading
 from ops.loading.areas.columns import Column, clean
 from ops.loading.crimes.decoding import Encoding
 from ops.loading.crimes.formats import FileError
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.console import DryRun, print_summary, printable
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
@@ -126,8 +126,8 @@ def _store(
 ) -> dict[str, Any]:
     store = "select * from core.store_areas(%s, %s, %s::text[]::geometry[])"
     shapes = [f"SRID=4326;{drawn.polygons[row].wkb_hex}" for row in names.by_row]
-    with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
-        [stored] = upkeep.rows(connection, store, [layer, list(names.by_row.values()), shapes])
+    with maintenance.connect() as connection, connection.transaction(force_rollback=dry_run):
+        [stored] = maintenance.rows(connection, store, [layer, list(names.by_row.values()), shapes])
         far = [name for (name,) in connection.execute(_FAR, [stored["city"], layer])]
         return stored | {"far": far}
 

@@ -14,7 +14,7 @@ import psycopg
 import typer
 
 from ops.database import risk
-from ops.shared import console, upkeep
+from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 
 STATES = ("waiting", "accepted", "refused")
@@ -80,10 +80,10 @@ def list_reports(
     """
     if state not in STATES:
         raise OperatorError(f"{state} is not a state of reports: choose one of {', '.join(STATES)}")
-    with upkeep.connect() as connection:
-        rows = upkeep.rows(connection, _LIST, [state, limit])
+    with maintenance.connect() as connection:
+        rows = maintenance.rows(connection, _LIST, [state, limit])
         counted = "select count(*) as reports from ops.incident_reports where state = %s"
-        more = upkeep.rows(connection, counted, [state])[0]["reports"] - len(rows)
+        more = maintenance.rows(connection, counted, [state])[0]["reports"] - len(rows)
     if not as_json:
         rows = [{**row, "note": _short(row["note"]), **_nearby(row)} for row in rows]
     console.show(rows, as_json)
@@ -94,8 +94,8 @@ def list_reports(
 @app.command()
 def show(ids: Ids, as_json: console.AsJson = False) -> None:
     """Show the details of reports: the note, the exact place and every decision."""
-    with upkeep.connect() as connection:
-        rows = upkeep.rows(connection, _SHOW, [_resolve_ids(connection, ids)])
+    with maintenance.connect() as connection:
+        rows = maintenance.rows(connection, _SHOW, [_resolve_ids(connection, ids)])
     if as_json:
         console.show(rows, as_json)
         return
@@ -159,14 +159,14 @@ def _decide(
     ids: list[str], state: str, reason: str | None, by: str | None, dry_run: bool, group: bool
 ) -> None:
     by = by or os.environ.get("SUDO_USER") or getpass.getuser()
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         chosen = set(_resolve_ids(connection, ids))
         if group:
             which = {"ids": list(chosen), "doubtful": state == "refused"}
             chosen |= {report_id for (report_id,) in connection.execute(_GROUP, which)}
         try:
             with connection.transaction(force_rollback=dry_run):
-                changed = upkeep.rows(connection, _DECIDE, [list(chosen), state, reason, by])
+                changed = maintenance.rows(connection, _DECIDE, [list(chosen), state, reason, by])
         except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
             message = error.diag.message_primary or str(error)
             raise OperatorError(f"{message}; nothing was changed") from error

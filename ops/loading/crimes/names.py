@@ -12,7 +12,7 @@ from psycopg.rows import dict_row
 
 from ops.database import risk
 from ops.loading.crimes import suggestions
-from ops.shared import console, standbys, upkeep
+from ops.shared import console, maintenance, standbys
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(
@@ -62,7 +62,7 @@ def list_names(
 
     Crimes with such a name are loaded as `other`, which has a low weight in the risk of streets.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         rows = _rows(connection, _ALL if everything else _UNKNOWN)
         categories = _categories(connection)
     console.show(rows, as_json)
@@ -83,7 +83,7 @@ def map_name(
 
     Crimes that are already loaded are corrected, and the risk of streets is refreshed.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         known = _categories(connection)
         chosen = category.strip().lower()
         if chosen not in known:
@@ -112,7 +112,7 @@ def suggest(
     This makes one model call, which counts against the budget. Only the names are sent. The
     suggestions are model-labelled, and change nothing until you accept them.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         unasked = suggestions.names_to_ask(connection, again=again)
         names = unasked[: suggestions.MOST_NAMES]
         if dry_run:
@@ -145,7 +145,7 @@ def accept(
     """Accept the model's suggestions, correct the loaded crimes, and refresh the risk."""
     if bool(names) == everything:
         raise OperatorError("give either the names to accept or --all")
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         with connection.transaction(force_rollback=dry_run):
             accepted = suggestions.accept(connection, names or None)
             corrected = _rows(connection, _CORRECT, None) if accepted else []
@@ -156,7 +156,7 @@ def accept(
 @app.command()
 def apply(dry_run: console.DryRun = False) -> None:
     """Correct loaded crimes after the mapping of names was changed in SQL or by a new release."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         with connection.transaction(force_rollback=dry_run):
             corrected = _rows(connection, _CORRECT, None)
         _finish(connection, corrected, dry_run)

@@ -6,7 +6,7 @@ from typing import Annotated
 import psycopg
 import typer
 
-from ops.shared import console, standbys, upkeep
+from ops.shared import console, maintenance, standbys
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -40,8 +40,8 @@ class Level(StrEnum):
 @app.command("list")
 def list_rules(as_json: console.AsJson = False) -> None:
     """List the precision rules. Without a rule, only crimes with a public name are exact."""
-    with upkeep.connect() as connection:
-        console.show(upkeep.rows(connection, _LIST, []), as_json)
+    with maintenance.connect() as connection:
+        console.show(maintenance.rows(connection, _LIST, []), as_json)
     if not as_json:
         typer.echo("Each rule for sexual offence also holds for human trafficking.")
         typer.echo(
@@ -72,11 +72,11 @@ def set_rule(
     category = category.strip().lower()
     if not source.strip():
         raise OperatorError("--source is empty; leave it out to mean all sources")
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         _check_category(connection, category)
         with bar("Applying the rule"):
             connection.execute(_SET, [source, category, level.value])
-        console.show(upkeep.rows(connection, _LIST, []), as_json=False)
+        console.show(maintenance.rows(connection, _LIST, []), as_json=False)
         if not connection.execute(_IS_LOADED, {"source": source}).rowcount:
             typer.echo(
                 f"No crimes of {source} are loaded. The rule applies once they are; "
@@ -93,7 +93,7 @@ def unset(source: Source = "*", category: Category = "*", yes: console.Yes = Fal
     """
     key = [source, category.strip()]
     rule = f"for source {source} and category {category}"
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         found = connection.execute(f"select level {_ONE_RULE}", key).fetchone()
         if found is None:
             raise OperatorError(
@@ -103,7 +103,7 @@ def unset(source: Source = "*", category: Category = "*", yes: console.Yes = Fal
             f"Remove the rule `{found[0]}` {rule}? Its crimes may then be shown more exactly.", yes
         )
         connection.execute(f"delete {_ONE_RULE}", key)
-        console.show(upkeep.rows(connection, _LIST, []), as_json=False)
+        console.show(maintenance.rows(connection, _LIST, []), as_json=False)
         standbys.await_crimes(connection)
 
 

@@ -12,7 +12,7 @@ from ops.loading.crimes.categories import FLAG, is_set, named_as_kinds
 from ops.loading.crimes.formats import FileError, Format, choose
 from ops.loading.crimes.layers import Source
 from ops.loading.importing import importing
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar, progress
 
@@ -83,7 +83,7 @@ def make_months(connection: psycopg.Connection, conninfo: str) -> None:
         for month in missing:
             name = f"{month[0]:%Y-%m}"
             try:
-                upkeep.patiently(
+                maintenance.with_lock_retries(
                     maker,
                     f"the partition for the crimes of {name} could not be created",
                     partial(maker.execute, make, month),

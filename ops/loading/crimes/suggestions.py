@@ -8,7 +8,7 @@ from typing import Any
 
 import psycopg
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -57,7 +57,7 @@ def names_to_ask(connection: psycopg.Connection, *, again: bool) -> list[str]:
 
 def waiting(connection: psycopg.Connection) -> list[dict[str, Any]]:
     """Return the stored suggestions for crime names that still have no category."""
-    return upkeep.rows(connection, _WAITING, [])
+    return maintenance.rows(connection, _WAITING, [])
 
 
 def ask(connection: psycopg.Connection, names: Sequence[str], categories: Sequence[str]) -> bool:

@@ -6,7 +6,7 @@ import psycopg
 
 from ops.database.analysts.counts import refresh_analytics
 from ops.loading.demo.city import NAME
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -19,7 +19,11 @@ select city_id, time_zone, walkable_bounds from core.cities where name = core.ci
 def add() -> None:
     """Replace the demo city's past with one that ends yesterday, unless maintenance is running."""
     try:
-        with upkeep.exclusive() as database, step("Making up past walks"), database.transaction():
+        with (
+            maintenance.exclusive() as database,
+            step("Making up past walks"),
+            database.transaction(),
+        ):
             database.execute(_CITY, [NAME])
             database.execute(Path(__file__).with_suffix(".sql").read_bytes())
         refresh_analytics()

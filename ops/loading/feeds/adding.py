@@ -9,7 +9,7 @@ from ops.loading import needs
 from ops.loading.city_names import stored_name
 from ops.loading.feeds import catalogue, maps, sources, web
 from ops.loading.feeds import refresh as feeds
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 
@@ -59,7 +59,7 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         typer.echo(printable(f"Place: {place.full_name}"))
         typer.echo(f"Map: {maps.CREDIT}, {extract.url}, {extract.size / 1e6:,.1f} MB")
         typer.echo(f"  Licence: {maps.LICENCE}.")
-        with upkeep.connect() as connection:
+        with maintenance.connect() as connection:
             estimate = needs.of_download(maps.guessed_bytes(extract, place.box), extract.size)
             typer.echo(f"  {needs.describe(connection, estimate)}")
             maps.require_room(connection, extract, place.box)
@@ -104,7 +104,7 @@ def _other_name(name: str, place: maps.Place) -> str | None:
     Print a note if another city's map covers the place. Raises OperatorError if another place has
     this name here.
     """
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         clash = connection.execute(_CLASH, [name, list(place.box), *place.box]).fetchone()
         covering = connection.execute(_COVERING, [*place.box, name]).fetchone()
     if clash and clash[1]:
@@ -137,5 +137,5 @@ def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> No
         typer.echo(printable(f"  Size: not known, because {error}."))
         return
     if offer.rows:
-        with upkeep.connect() as connection:
+        with maintenance.connect() as connection:
             typer.echo(f"  {needs.describe(connection, needs.of_crimes(offer.rows))}")

@@ -16,7 +16,7 @@ from ops.loading.crimes.headings import words
 from ops.loading.feeds import catalogue, sources, web
 from ops.loading.feeds import refresh as feeds
 from ops.loading.feeds.refresh import Feed
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.console import AsJson, Yes, confirm, printable, show
 from ops.shared.errors import OperatorError
 
@@ -101,8 +101,8 @@ def add(
 @app.command("list")
 def list_feeds(as_json: AsJson = False) -> None:
     """List the feeds, with their credit, their last refresh and any problem."""
-    with upkeep.connect() as connection:
-        show(upkeep.rows(connection, "select * from ops.feeds order by 1, 2, 3", []), as_json)
+    with maintenance.connect() as connection:
+        show(maintenance.rows(connection, "select * from ops.feeds order by 1, 2, 3", []), as_json)
 
 
 @app.command()
@@ -144,7 +144,7 @@ def remove(
     yes: Yes = False,
 ) -> None:
     """Stop refreshing a feed. The crimes or the map that it has delivered stay."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         city_id = city_id_of(connection, city)
         if all(feed.url != url for feed in feeds.stored(connection, city)):
             raise OperatorError(f"{city} has no feed {url}: see `saferoute feeds list`")

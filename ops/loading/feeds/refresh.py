@@ -27,7 +27,7 @@ from ops.loading.feeds.copies import Copy
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.web import FeedError, Web, downloads
 from ops.loading.streets import command as streets
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _FEEDS = """
@@ -84,7 +84,7 @@ class Feed:
 @contextmanager
 def exclusive() -> Iterator[psycopg.Connection]:
     """Connect as the owner, once no other command on any host is downloading or changing feeds."""
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         lock = "select pg_try_advisory_lock(hashtext('saferoute feeds'))"
         if connection.execute(lock).fetchone() != (True,):
             echo("Waiting for another download of feeds to finish.", err=True)

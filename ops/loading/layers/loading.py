@@ -19,7 +19,7 @@ from ops.loading.layers import columns, reading, summary
 from ops.loading.layers.columns import DateOrder, Kind
 from ops.loading.places.hours import PlaceHours
 from ops.loading.schedule import Clock
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.console import DryRun, print_summary, printable
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
@@ -139,7 +139,7 @@ def _city(connection: psycopg.Connection, name: str | None, shapes: Any) -> dict
 
     if name is not None:
         city_id_of(connection, name := stored_name(connection, name))
-    cities = upkeep.rows(connection, _CITIES, [name])
+    cities = maintenance.rows(connection, _CITIES, [name])
     x, y = shapely.get_coordinates(shapes).T
 
     def points_in(city: dict[str, Any]) -> int:
@@ -169,7 +169,7 @@ def _replace(
 ) -> dict[str, Any]:
     replace = "select * from ops.replace_layer(%s, %s, %s, %s)"
     try:
-        [stored] = upkeep.rows(
+        [stored] = maintenance.rows(
             connection, replace, [city, layer, kind.value, json.dumps(features, default=str)]
         )
     except psycopg.DataError as error:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import psycopg
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _OLD_CITY = """
@@ -30,7 +30,7 @@ def check(
     not overlap the city's current bounds. In that case, raise OperatorError unless `may_move` is
     true.
     """
-    [old] = upkeep.rows(connection, _OLD_CITY, [*bounds, city_id])
+    [old] = maintenance.rows(connection, _OLD_CITY, [*bounds, city_id])
     if not old["is_elsewhere"]:
         return {"old edges": old["edges"]}, False
     if not may_move:

@@ -8,15 +8,15 @@ import pytest
 from ops.loading.crimes import precision
 from ops.shared import standbys
 from ops.shared.errors import OperatorError
+from tests.support.maintenance import maintenance_of
 from tests.support.postgres import Primary, wait_for_replay
-from tests.support.upkeep import upkeep_of
 
 
 def test_a_standby_that_an_analyst_holds_back_is_named(
     primary: Primary, standby: Primary, db: psycopg.Connection, tmp_path: Path
 ) -> None:
     wait_for_replay(primary, standby)
-    with upkeep_of(db, tmp_path), psycopg.connect(standby.conninfo(db.info.dbname)) as analyst:
+    with maintenance_of(db, tmp_path), psycopg.connect(standby.conninfo(db.info.dbname)) as analyst:
         analyst.execute("select count(*) from analytics.crimes")
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(standbys, "_PATIENCE_S", 0.5)

@@ -13,10 +13,10 @@ from ops.command import app
 from ops.deployment.ha import cluster as clusters
 from ops.servers.supervision import Supervisor
 from tests.support.command import saferoute_here
+from tests.support.maintenance import day
 from tests.support.people import ANNA, Town
 from tests.support.ports import free_port
 from tests.support.small_map import GRID, write_map
-from tests.support.upkeep import day
 
 FEED = "https://police.example/crimes.csv"
 IN_THE_DATABASE = {

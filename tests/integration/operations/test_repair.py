@@ -17,9 +17,9 @@ from ops.database.backups import beside, repair_periods
 from tests.migration.dump import schema_text
 from tests.support import people, small_city
 from tests.support.command import saferoute_here
+from tests.support.maintenance import POINTS, day, fingerprint, make_day, owners_environment
 from tests.support.ports import free_port
 from tests.support.restores import HOOK, PEOPLE, SOS, WALK, World
-from tests.support.upkeep import POINTS, day, fingerprint, make_day, owners_environment
 
 MANUAL = (REPOSITORY / "docs/how-to/back-up-and-restore.md").read_text()
 DELETE, UPDATE, DROP, PARTITION = re.findall(

@@ -9,10 +9,10 @@ import psycopg
 import pytest
 from PIL import Image, PngImagePlugin
 
-from ops.shared import upkeep
+from ops.shared import maintenance
 from tests.support.command import saferoute_here
+from tests.support.maintenance import maintenance_of
 from tests.support.restores import PEOPLE, SOS, World
-from tests.support.upkeep import upkeep_of
 from worker.channels.texts import message
 
 Site = Callable[..., CompletedProcess[str]]
@@ -26,7 +26,7 @@ SCRIPT = '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg
 
 @pytest.fixture
 def site(db: psycopg.Connection, tmp_path: Path) -> Iterator[Site]:
-    with upkeep_of(db, tmp_path):
+    with maintenance_of(db, tmp_path):
         yield lambda *words: saferoute_here("site", *words)
 
 
@@ -147,7 +147,7 @@ def test_a_restore_to_an_earlier_moment_keeps_all_three(db, site, tmp_path: Path
     site("name", NAME)
     site("logo", tmp_path / "logo.png")
     chosen = site("sign-ups", "limited", "example.edu").stdout, stored_logo(db)
-    with upkeep.connect() as owner:
+    with maintenance.connect() as owner:
         [(world.kept,)] = owner.execute("select core.what_outlives_a_restore(%s)", [moment])
     db.execute("truncate core.branding, core.sign_ups, core.decisions")
     db.execute("insert into core.branding default values")

@@ -9,9 +9,9 @@ import pytest
 
 from ops.deployment.checklist import verdict
 from ops.servers.postgres import Server
+from tests.support.maintenance import maintenance_of
 from tests.support.ports import free_port
 from tests.support.postgres import GIVEN_SERVER, OPTIONS, TEMPLATE, Primary, installed_server
-from tests.support.upkeep import upkeep_of
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.skipif(bool(GIVEN_SERVER), reason="it needs a server of its own")
@@ -64,7 +64,7 @@ def test_check_the_page_and_the_metric_name_an_old_snapshot(
         return admin.execute("select pg_relation_size('dead')").fetchone()[0]
 
     def checked() -> tuple[str, str]:
-        with upkeep_of(admin, tmp_path):
+        with maintenance_of(admin, tmp_path):
             (found,) = (verdict.as_finding(v) for v in verdict.rows() if v["subject"] == "vacuum")
         return found.level, found.text
 

@@ -12,12 +12,12 @@ import psycopg
 import pytest
 
 from ops.database.partitions import adoption
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment
+from tests.support.maintenance import interrupted_detach, keep_archives
 from tests.support.postgres import conninfo
 from tests.support.threads import in_background
-from tests.support.upkeep import interrupted_detach, keep_archives
 
 INSERT = """
 insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
@@ -53,7 +53,7 @@ def fall_behind(owner: psycopg.Connection, days_left: int) -> None:
 
 
 def adopt(owner: psycopg.Connection, name: str = "journey_points") -> int:
-    return adoption.adopt(owner, upkeep.find_set(owner, name))
+    return adoption.adopt(owner, maintenance.find_set(owner, name))
 
 
 def count(owner: psycopg.Connection, table: str = "core.journey_points") -> int:

@@ -12,17 +12,17 @@ import pytest
 
 from ops.database.partitions import archive, archive_files
 from ops.servers.postgres import bin_directory
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_killed
-from tests.support.upkeep import (
+from tests.support.maintenance import (
     POINTS,
     add_points,
     day,
     fingerprint,
     full_disk,
+    maintenance_of,
     make_day,
-    upkeep_of,
 )
 
 START, END = day(40), day(39)
@@ -32,13 +32,13 @@ FOLDER_IS_PRIVATE, FILE_IS_PRIVATE = 0o700, 0o600
 @pytest.fixture
 def folder(db: psycopg.Connection, tmp_path: Path) -> Iterator[Path]:
     db.autocommit = True
-    with upkeep_of(db, tmp_path / "archive"):
+    with maintenance_of(db, tmp_path / "archive"):
         yield tmp_path / "archive"
 
 
 @pytest.fixture
 def owner(folder: Path) -> Iterator[psycopg.Connection]:
-    with upkeep.exclusive() as connection:
+    with maintenance.exclusive() as connection:
         yield connection
 
 
@@ -192,7 +192,7 @@ def test_files_left_by_a_killed_archive_run_are_cleaned_up(
 
     recorded = moment == "database.partitions.archive_files.finish"
     assert len(entries(db)) == recorded
-    with upkeep.connect() as connection:
+    with maintenance.connect() as connection:
         archive.tidy(connection)
         assert len(list(folder.iterdir())) == recorded
         for entry in archive.archives(connection, POINTS):

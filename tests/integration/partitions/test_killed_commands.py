@@ -22,10 +22,10 @@ import pytest
 from common.settings import settings
 from ops import command
 from ops.database.partitions import archive
-from ops.shared import upkeep
+from ops.shared import maintenance
 from tests.support.forked import forks
+from tests.support.maintenance import POINTS, day, fingerprint, maintenance_of, make_day
 from tests.support.postgres import conninfo
-from tests.support.upkeep import POINTS, day, fingerprint, make_day, upkeep_of
 
 pytestmark = pytest.mark.servers
 
@@ -156,7 +156,7 @@ def commands(db: psycopg.Connection, tmp_path: Path) -> Iterator[Commands]:
         "update partman.part_config set retention = '3 days' where parent_table = %s", [POINTS]
     )
     make_day(db, START, 3000)
-    with upkeep_of(db, tmp_path / "archive") as environment:
+    with maintenance_of(db, tmp_path / "archive") as environment:
         yield Commands(db, environment, tmp_path / "log")
 
 
@@ -188,7 +188,7 @@ def test_no_row_is_lost_or_doubled(db: psycopg.Connection, commands: Commands) -
     for walker in walkers:
         assert walker.stored(db) == sorted(walker.sent)
     assert fingerprint(db, "core.point_quarantine")[0] == 0
-    with upkeep.connect() as owner:
+    with maintenance.connect() as owner:
         (kept,) = archive.archives(owner, POINTS)
         archive.verify(kept)
 

@@ -7,8 +7,8 @@ import json
 import psycopg
 
 from tests.support.command import saferoute_here
+from tests.support.maintenance import POINTS, day, fingerprint, make_day, state
 from tests.support.postgres import Primary, wait_for_replay
-from tests.support.upkeep import POINTS, day, fingerprint, make_day, state
 
 START = day(40)
 WALKER = "0192f0c1-0000-4000-8000-000000000001"

@@ -19,10 +19,10 @@ from tests.support.command import (
     saferoute_killed,
     start_saferoute,
 )
+from tests.support.maintenance import POINTS, add_points, day, fingerprint
 from tests.support.postgres import conninfo
 from tests.support.queries import authenticate
 from tests.support.regions import ROWS, TODAY, WALKER, Walkers
-from tests.support.upkeep import POINTS, add_points, day, fingerprint
 
 REGIONS = ("ez3f", "ez3g", "ez3u", "ez3c", "ez39")
 LEAVES = f"select lower_cell from core.leaves({TODAY}) where lower_cell is not null order by 1"

@@ -8,9 +8,9 @@ import pytest
 
 from ops.database.partitions import repartition
 from tests.support.command import saferoute_here, saferoute_killed
+from tests.support.maintenance import POINTS, add_points, day, make_day
 from tests.support.postgres import conninfo
 from tests.support.remedies import commands, concerns, run
-from tests.support.upkeep import POINTS, add_points, day, make_day
 from tests.support.waiting import wait_for
 
 REGIONS = "insert into core.regions values ('dqcj', 'Washington'), ('ez3f', 'Porto')"

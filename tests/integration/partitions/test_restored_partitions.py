@@ -6,17 +6,17 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.database.partitions import archive, maintenance, restore
-from ops.shared import upkeep
+from ops.database.partitions import archive, daily_run, restore
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here, saferoute_killed
-from tests.support.retention import PERIOD, START, WEEK, retire
-from tests.support.upkeep import (
+from tests.support.maintenance import (
     POINTS,
     fingerprint,
     make_day,
     state,
 )
+from tests.support.retention import PERIOD, START, WEEK, retire
 
 
 def release(db: psycopg.Connection) -> None:
@@ -87,7 +87,7 @@ def test_a_restored_partition_is_not_retired_again_until_its_hold_expires(
 
 
 def test_a_restored_partition_is_subpartitioned_by_the_current_regions(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     make_day(db, START, 300)
     retire(owner, points)
@@ -98,7 +98,7 @@ def test_a_restored_partition_is_subpartitioned_by_the_current_regions(
 
 
 def test_a_partition_can_be_restored_as_a_detached_table_and_attached_later(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     make_day(db, START, 300)
     before = fingerprint(db, POINTS)
@@ -116,27 +116,30 @@ def test_a_partition_can_be_restored_as_a_detached_table_and_attached_later(
 
 
 def test_a_restored_detached_table_is_dropped_only_if_its_archive_is_intact(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet, tmp_path: Path
+    db: psycopg.Connection,
+    owner: psycopg.Connection,
+    points: maintenance.PartitionSet,
+    tmp_path: Path,
 ) -> None:
     make_day(db, START, 300)
     retire(owner, points)
     (beside,) = restore.restore_period(owner, points, START, WEEK, beside=True)
-    assert maintenance.maintain_set(owner, points).retired == 0, "it is held"
+    assert daily_run.maintain_set(owner, points).retired == 0, "it is held"
     release(db)
     (file,) = (tmp_path / "archive").iterdir()
     content = file.read_bytes()
     file.write_bytes(content[:-1])
-    assert "is damaged" in (maintenance.maintain_set(owner, points).problem or "")
+    assert "is damaged" in (daily_run.maintain_set(owner, points).problem or "")
     assert fingerprint(db, beside.table)[0] == 300
     file.write_bytes(content)
-    run = maintenance.maintain_set(owner, points)
+    run = daily_run.maintain_set(owner, points)
     assert (run.retired, run.problem) == (1, None)
     assert state(db, START) == "archived"
     assert db.execute("select to_regclass(%s)", [beside.table]).fetchone() == (None,)
 
 
 def test_a_restore_merges_its_rows_into_a_recreated_partition(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     """A partition whose rows were archived in two separate retirements is restored completely. A
     row that is in both archives is restored once.
@@ -161,18 +164,18 @@ def test_a_restore_merges_its_rows_into_a_recreated_partition(
 
 
 def test_a_restore_reattaches_a_detached_partition(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     period = make_day(db, START, 300)
     before = fingerprint(db, POINTS)
     db.execute(f"alter table core.journey_points detach partition {period}")
     restore.restore_period(owner, points, START, WEEK)
     assert fingerprint(db, POINTS) == before
-    assert maintenance.maintain_set(owner, points).retired == 0, "it is held"
+    assert daily_run.maintain_set(owner, points).retired == 0, "it is held"
 
 
 def test_restored_rows_get_the_default_of_a_column_added_after_archiving(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     make_day(db, START, 300)
     retire(owner, points)
@@ -192,7 +195,7 @@ def test_restored_rows_get_the_default_of_a_column_added_after_archiving(
 
 
 def test_an_erased_person_is_not_restored(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     period = make_day(db, START, 300)
     db.execute(

@@ -13,12 +13,12 @@ import pytest
 
 from ops.database import risk
 from ops.database.analysts import counts
-from ops.database.partitions import maintenance, restore, retention
-from ops.shared import upkeep
+from ops.database.partitions import daily_run, restore, retention
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from tests.support.locks import locked_against_readers
+from tests.support.maintenance import fingerprint, maintenance_of
 from tests.support.small_city import SOUTH, STEP, WEST, Row, build, commit_crimes
-from tests.support.upkeep import fingerprint, upkeep_of
 
 CRIMES = "core.crime_data"
 WEEK = timedelta(days=7)
@@ -50,23 +50,23 @@ def city(db: psycopg.Connection) -> int:
 
 @pytest.fixture
 def owner(db: psycopg.Connection, city: int, tmp_path: Path) -> Iterator[psycopg.Connection]:
-    with upkeep_of(db, tmp_path / "archive"), upkeep.exclusive() as connection:
+    with maintenance_of(db, tmp_path / "archive"), maintenance.exclusive() as connection:
         yield connection
 
 
 @pytest.fixture
-def crimes(owner: psycopg.Connection) -> upkeep.PartitionSet:
-    return upkeep.find_set(owner, "crime_data")
+def crimes(owner: psycopg.Connection) -> maintenance.PartitionSet:
+    return maintenance.find_set(owner, "crime_data")
 
 
-def retire(owner: psycopg.Connection, crimes: upkeep.PartitionSet, month: str = MAY) -> None:
+def retire(owner: psycopg.Connection, crimes: maintenance.PartitionSet, month: str = MAY) -> None:
     period = retention.named(owner, crimes, month, early=True)
     retention.retire_period(owner, crimes, period)
     risk.refresh(owner)
 
 
-def bring_back(owner: psycopg.Connection, crimes: upkeep.PartitionSet) -> restore.Restored:
-    lower = upkeep.period_start(crimes, MAY)
+def bring_back(owner: psycopg.Connection, crimes: maintenance.PartitionSet) -> restore.Restored:
+    lower = maintenance.period_start(crimes, MAY)
     (done,) = restore.restore_period(owner, crimes, lower, WEEK)
     return done
 
@@ -77,7 +77,7 @@ def densities(db: psycopg.Connection) -> np.ndarray:
 
 
 def test_risk_is_updated_when_a_month_is_retired_and_when_it_is_restored(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     before = densities(db)
     retire(owner, crimes)
@@ -89,7 +89,7 @@ def test_risk_is_updated_when_a_month_is_retired_and_when_it_is_restored(
 
     refreshed = "select refreshed_at from core.city_risk"
     (at,) = db.execute(refreshed).fetchone()
-    run = maintenance.maintain_set(owner, crimes)
+    run = daily_run.maintain_set(owner, crimes)
     assert run.problem is None
     db.execute("select core.make_period('core.crime_data', now() + interval '5 months')")
     risk.refresh(owner)
@@ -97,7 +97,7 @@ def test_risk_is_updated_when_a_month_is_retired_and_when_it_is_restored(
 
 
 def test_the_analysts_copy_loses_a_retired_month_and_regains_a_restored_one(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     query = "select count(*), (select count(*) from core.published_crimes) from analytics.crimes"
     retire(owner, crimes)
@@ -110,7 +110,7 @@ def test_the_analysts_copy_loses_a_retired_month_and_regains_a_restored_one(
     )
     db.execute("select partman.run_maintenance(%s)", [CRIMES])
     assert db.execute("select count(*) from analytics.crimes").fetchone() == (0,)
-    assert maintenance.maintain_set(owner, crimes).problem is None
+    assert daily_run.maintain_set(owner, crimes).problem is None
     assert db.execute(query).fetchone() == (20, 20), "the restored month is kept for a week"
 
 
@@ -119,13 +119,13 @@ def test_the_nightly_refresh_finds_a_change_to_a_single_partition(
 ) -> None:
     [(may,)] = db.execute("select core.period_name(%s, '2016-05-01')", [CRIMES])
     db.execute(f"delete from core.{may} where source_id = '5-1'")
-    with upkeep_of(db, tmp_path / "archive"):
+    with maintenance_of(db, tmp_path / "archive"):
         counts.refresh_analytics()
     assert db.execute("select count(*) from analytics.crimes").fetchone() == (59,)
 
 
 def test_a_month_that_is_detached_by_hand_is_noticed_by_maintenance(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     before = np.count_nonzero(densities(db))
     (may,) = db.execute(
@@ -137,7 +137,7 @@ def test_a_month_that_is_detached_by_hand_is_noticed_by_maintenance(
 
 
 def test_a_restore_skips_crimes_that_were_corrected_or_withdrawn_after_archiving(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     retire(owner, crimes)
     db.execute("delete from core.crime_key where source_id = '5-1'")
@@ -153,7 +153,10 @@ def test_a_restore_skips_crimes_that_were_corrected_or_withdrawn_after_archiving
 
 @pytest.mark.parametrize("is_held", [False, True])
 def test_a_crime_that_was_withdrawn_while_its_month_was_detached_stays_away(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet, is_held: bool
+    db: psycopg.Connection,
+    owner: psycopg.Connection,
+    crimes: maintenance.PartitionSet,
+    is_held: bool,
 ) -> None:
     if is_held:
         retire(owner, crimes)
@@ -164,7 +167,7 @@ def test_a_crime_that_was_withdrawn_while_its_month_was_detached_stays_away(
     db.execute("select partman.run_maintenance(%s)", [CRIMES])
     db.execute("delete from core.crime_key where source_id = '5-1'")
     if is_held:
-        assert maintenance.maintain_set(owner, crimes).problem is None
+        assert daily_run.maintain_set(owner, crimes).problem is None
     else:
         done = bring_back(owner, crimes)
         assert (done.rows, done.superseded) == (19, 1)
@@ -172,7 +175,7 @@ def test_a_crime_that_was_withdrawn_while_its_month_was_detached_stays_away(
 
 
 def test_a_restored_month_returns_from_the_retention_schema_when_the_retention_is_undone(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     configure = """update partman.part_config set retention = %s, retention_schema = 'attic'
         where parent_table = 'core.crime_data'"""
@@ -182,7 +185,7 @@ def test_a_restored_month_returns_from_the_retention_schema_when_the_retention_i
     db.execute(configure, ["1 year"])
     db.execute("select partman.run_maintenance()")
     db.execute(configure, [None])
-    assert maintenance.maintain_set(owner, crimes).problem is None
+    assert daily_run.maintain_set(owner, crimes).problem is None
     # The name of the month depends on pg_partman's version.
     rows_by_schema = """select c.relnamespace::regnamespace::text, count(*)
         from core.crime_data as d, pg_partition_ancestors(d.tableoid) as a, pg_class as c
@@ -192,7 +195,7 @@ def test_a_restored_month_returns_from_the_retention_schema_when_the_retention_i
 
 
 def test_trafficking_in_an_old_archive_comes_back_protected(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     db.execute(
         "update core.crime_data set category = 'other', published_category = 'HUMAN TRAFFICKING'"
@@ -205,7 +208,7 @@ def test_trafficking_in_an_old_archive_comes_back_protected(
 
 
 def test_the_names_in_an_old_archive_are_judged(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     rename = "update core.crime_data set published_category = %s where source_id = %s"
     db.execute(rename, ["Street assault", "5-1"])
@@ -219,7 +222,7 @@ def test_the_names_in_an_old_archive_are_judged(
 
 
 def test_a_restore_merges_archived_crimes_into_a_recreated_month(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     """A newer version of a crime at the same time and place wins, and risk counts each
     crime once.
@@ -238,18 +241,18 @@ def test_a_restore_merges_archived_crimes_into_a_recreated_month(
 
 
 def test_a_restore_as_a_detached_table_includes_crimes_withdrawn_after_archiving(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     retire(owner, crimes)
     db.execute("delete from core.crime_key where source_id = '5-1'")
-    lower = upkeep.period_start(crimes, MAY)
+    lower = maintenance.period_start(crimes, MAY)
     (done,) = restore.restore_period(owner, crimes, lower, WEEK, beside=True)
     assert (done.rows, done.superseded) == (20, 0)
     assert fingerprint(db, CRIMES)[0] == 40
 
 
 def test_restoring_a_month_does_not_block_readers(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     retire(owner, crimes)
     with locked_against_readers(db) as locked:
@@ -258,7 +261,7 @@ def test_restoring_a_month_does_not_block_readers(
 
 
 def test_a_restore_is_refused_if_a_category_of_its_crimes_was_deleted(
-    db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, crimes: maintenance.PartitionSet
 ) -> None:
     retire(owner, crimes)
     db.execute("update core.crime_data set category = 'other'")

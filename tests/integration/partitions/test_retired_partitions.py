@@ -7,12 +7,10 @@ import psycopg
 import pytest
 
 from ops.database.partitions import archive, partman_retention, restore
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here, saferoute_killed
-from tests.support.postgres import conninfo
-from tests.support.retention import PERIOD, START, WEEK, retire
-from tests.support.upkeep import (
+from tests.support.maintenance import (
     POINTS,
     day,
     fingerprint,
@@ -21,6 +19,8 @@ from tests.support.upkeep import (
     make_day,
     state,
 )
+from tests.support.postgres import conninfo
+from tests.support.retention import PERIOD, START, WEEK, retire
 
 
 def test_partitions_past_their_retention_are_archived_and_dropped(
@@ -146,7 +146,7 @@ def test_maintenance_finishes_a_retirement_that_was_killed(
 
 
 def test_a_manually_detached_partition_is_archived_before_it_is_dropped(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     period = make_day(db, START, 300)
     db.execute(f"alter table core.journey_points detach partition {period}")
@@ -168,7 +168,7 @@ def test_a_manually_detached_partition_is_archived_before_it_is_dropped(
 def test_rows_that_change_after_the_archive_are_archived_again(
     db: psycopg.Connection,
     owner: psycopg.Connection,
-    points: upkeep.PartitionSet,
+    points: maintenance.PartitionSet,
     monkeypatch: pytest.MonkeyPatch,
     change: str,
 ) -> None:
@@ -206,7 +206,7 @@ def test_a_partition_is_not_dropped_if_its_rows_differ_from_the_archive(
 
 
 def test_a_full_disk_changes_nothing(
-    db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
+    db: psycopg.Connection, owner: psycopg.Connection, points: maintenance.PartitionSet
 ) -> None:
     make_day(db, START, 30_000)
     with full_disk(), pytest.raises(OperatorError, match="cannot be written: File too large"):

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from tests.support.command import saferoute_here
+from tests.support.maintenance import day
 from tests.support.people import ANNA, ARCHIVED, POINTS_A_DAY, Town, others
-from tests.support.upkeep import day
 
 pytestmark = pytest.mark.xdist_group("people")
 

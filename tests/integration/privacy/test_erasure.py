@@ -11,6 +11,7 @@ import pytest
 
 from ops.database.partitions import archive_files
 from tests.support.command import saferoute_killed
+from tests.support.maintenance import day
 from tests.support.people import (
     ANNA,
     ARCHIVED,
@@ -27,7 +28,6 @@ from tests.support.postgres import Primary, conninfo, wait_for_replay
 from tests.support.queries import authenticate
 from tests.support.redis_cluster import TestCluster
 from tests.support.threads import in_background
-from tests.support.upkeep import day
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.xdist_group("people")

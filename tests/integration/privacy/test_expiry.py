@@ -19,9 +19,9 @@ from common.settings import Settings, settings
 from ops.deployment.checklist import configuration
 from ops.people import expiry
 from tests.support.command import owners_environment, saferoute_here
+from tests.support.maintenance import POINTS, day, make_day, state
 from tests.support.people import ANNA, BERT, POINTS_A_DAY, Town, assert_refused, walk
 from tests.support.redis_cluster import TestCluster, client_of
-from tests.support.upkeep import POINTS, day, make_day, state
 from tests.support.waiting import wait_for
 from worker.jobs import redis_files
 

@@ -11,6 +11,7 @@ import pytest
 
 from ops.database.partitions import archive_files
 from ops.people import export
+from tests.support.maintenance import day
 from tests.support.people import (
     ANNA,
     ARCHIVED,
@@ -21,7 +22,6 @@ from tests.support.people import (
     Town,
     assert_refused,
 )
-from tests.support.upkeep import day
 
 pytestmark = pytest.mark.xdist_group("people")
 

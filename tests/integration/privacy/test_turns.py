@@ -10,12 +10,12 @@ import pytest
 
 from ops.database.partitions import walker_indexes
 from ops.people import deletions, expiry
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here
+from tests.support.maintenance import day, make_day
 from tests.support.people import ANNA, BERT, Town
 from tests.support.postgres import conninfo
-from tests.support.upkeep import day, make_day
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.xdist_group("people")
@@ -76,7 +76,7 @@ def test_expiry_passes_over_a_busy_walker_and_returns_to_her(
 def test_a_locked_walk_holds_up_nobody_else_and_is_reported(
     db: psycopg.Connection, other: psycopg.Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(upkeep, "ATTEMPTS", 2)
+    monkeypatch.setattr(maintenance, "ATTEMPTS", 2)
     db.execute("delete from core.journeys where user_id = %s", [ANNA])
     db.execute(WALKS, [ANNA, day(50), 1])
     other.execute(OBSTACLES[1], [ANNA])
@@ -189,7 +189,7 @@ def test_a_backlog_of_deletions_is_finished_in_turns_despite_one_that_fails(
     town.db.execute(
         "update core.journey_points set user_id = %s where user_id = %s", [people[1], BERT]
     )
-    with upkeep.exclusive() as owner:
+    with maintenance.exclusive() as owner:
         with pytest.raises(OperatorError, match="left for the next run: 3"):
             deletions.finish(owner, seconds=0)
         assert deletions.due(owner)[0] == people[2:]
@@ -205,11 +205,14 @@ def test_maintenance_waits_for_an_export_but_not_for_itself(db: psycopg.Connecti
         select from pg_locks inner join pg_database as d on d.oid = database
         where locktype = 'advisory' and datname = current_database()"""
     with ThreadPoolExecutor(1) as thread:
-        with upkeep.exclusive():
+        with maintenance.exclusive():
             run = thread.submit(saferoute_here, "partitions", "maintain")
             wait_for(lambda: run.done() or db.execute(locks).rowcount == 2, "a waiting command")
             assert not run.done(), run.result().stderr
-            with pytest.raises(OperatorError, match="is running"), upkeep.exclusive("maintain"):
+            with (
+                pytest.raises(OperatorError, match="is running"),
+                maintenance.exclusive("maintain"),
+            ):
                 pass
         assert run.result().returncode == 0, run.result().stderr
     assert walks(db) == {}
@@ -225,7 +228,7 @@ def test_only_finished_days_are_indexed_by_walker_and_an_interrupted_build_is_re
     db.execute(f"drop index if exists {finished}_default_user_id_idx")
     other.execute("set transaction isolation level repeatable read; select 1")
     complaint = f"not indexed.* {other.info.backend_pid}"
-    with upkeep.exclusive() as owner, pytest.raises(OperatorError, match=complaint):
+    with maintenance.exclusive() as owner, pytest.raises(OperatorError, match=complaint):
         walker_indexes.build(owner, patience=0.1)
     other.rollback()
 

@@ -215,7 +215,7 @@ def test_a_public_server_still_drops_its_development_settings(file):
 def test_backups_are_not_expired_by_a_guess(file):
     save(file, "SAFEROUTE_BACKUP_DAYS='90 days'")
     with pytest.raises(OperatorError, match="SAFEROUTE_BACKUP_DAYS"):
-        settings_file.refuse_unsafe_upkeep()
+        settings_file.refuse_unsafe_maintenance()
 
 
 def test_a_mistake_in_the_providers_file_leaves_the_providers(file, tmp_path):

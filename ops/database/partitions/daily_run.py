@@ -6,9 +6,9 @@ import psycopg
 
 from ops.database import quarantine
 from ops.database.partitions import adoption, detaching, regions, restore, retention
-from ops.shared import upkeep
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
-from ops.shared.upkeep import PartitionSet
+from ops.shared.maintenance import PartitionSet
 
 
 @dataclass
@@ -65,7 +65,7 @@ def maintain_set(
             raise OperatorError(mistake)
         due = retention.due_periods(connection, entry)
         if due:
-            upkeep.refuse_lagging_replica(connection)
+            maintenance.refuse_lagging_replica(connection)
         done = retention.retire_periods(connection, entry, due, patience, problems)
         run.retired = len(done)
         run.retired_by = {each.period: each.retired_by for each in done if each.retired_by}
@@ -79,7 +79,7 @@ def maintain_set(
             connection.execute("select core.publish_crimes(p_times => '{}')")
 
     for step in (premake, guard, adopt, replay, finish_detach, retire_due, fill, count):
-        with upkeep.noting_failure(problems):
+        with maintenance.noting_failure(problems):
             step()
     run.problem = "; ".join(problems) or None
     connection.execute(
@@ -105,7 +105,7 @@ def _premake(connection: psycopg.Connection, entry: PartitionSet) -> int:
         assert row is not None
         return int(row[0])
 
-    return upkeep.patiently(
+    return maintenance.with_lock_retries(
         connection, f"the next partitions of {entry.name} could not be created", attempt
     )
 

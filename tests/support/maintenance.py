@@ -32,8 +32,8 @@ where datname = current_database() and query ~* '^alter table .* detach partitio
 
 
 @contextmanager
-def upkeep_of(db: psycopg.Connection, archive: Path) -> Iterator[dict[str, str]]:
-    """Point `upkeep.connect()` at this database and archive folder until the `with` block ends.
+def maintenance_of(db: psycopg.Connection, archive: Path) -> Iterator[dict[str, str]]:
+    """Point `maintenance.connect()` at this database and archive folder until the block ends.
 
     Yield the environment variables that do the same for a `saferoute` child process. The database
     keeps archives of positions, because most of these tests are about them.

@@ -148,7 +148,7 @@ def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
     return connection
 
 
-def patiently(
+def with_lock_retries(
     connection: psycopg.Connection,
     what: str,
     action: Callable[[], Outcome],
