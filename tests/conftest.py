@@ -54,7 +54,7 @@ from tests.support.postgres import (
 )
 from tests.support.redis_cluster import DEAD_MS, LATE_MS, TestCluster, start_cluster
 from tests.support.shared import shared
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 PREFIX = "saferoute-test-"
 TESTS = Path(__file__).parent
@@ -168,7 +168,7 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def patient_httpx() -> Iterator[None]:
+def long_httpx_timeouts() -> Iterator[None]:
     """Raise httpx's 5 s timeout, which a busy machine can exceed, and cache its TLS context.
 
     Creating the context loads all the system's certificates, which takes 80 ms per client.
@@ -177,7 +177,7 @@ def patient_httpx() -> Iterator[None]:
         once = functools.cache(httpx.create_ssl_context)
         patch.setattr(httpx._transports.default, "create_ssl_context", once)
         for wait in ("connect", "read", "write", "pool"):
-            patch.setattr(httpx._config.DEFAULT_TIMEOUT_CONFIG, wait, PATIENCE_S)
+            patch.setattr(httpx._config.DEFAULT_TIMEOUT_CONFIG, wait, MAX_WAIT_S)
         yield
 
 

@@ -37,7 +37,7 @@ def suggest(found: Provider, names: Sequence[str], categories: Sequence[str]) ->
     # Allow four times the usual timeout, because the model writes much more here than for a route
     # analysis.
     within_s = 4 * settings().ai_timeout
-    with turn(service, found.light_model, within_s=within_s, patience_s=30):
+    with turn(service, found.light_model, within_s=within_s, max_wait_s=30):
         answer = paid(FEATURE, found, _ask(found.light_model, names, categories), within_s)
     items = answer.value.get("crime_names") if isinstance(answer.value, dict) else None
     # Keep only valid items, because not every provider enforces the schema.

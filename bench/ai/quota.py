@@ -26,7 +26,7 @@ QUOTA, WINDOW_S = 60, 60.0
 PROCESSES, THREADS = 4, 4
 MINUTES = 3
 _SERVICE = Service.of_quota("quota", QUOTA, WINDOW_S)
-_WITHIN_S, _PATIENCE_S = 5.0, 2.0
+_WITHIN_S, _MAX_WAIT_S = 5.0, 2.0
 
 
 def results() -> list[Result]:
@@ -66,7 +66,7 @@ def _call(url: str, seconds: float) -> None:
     def call() -> None:
         while time.monotonic() < until:
             try:
-                with turn(_SERVICE, within_s=_WITHIN_S, patience_s=_PATIENCE_S):
+                with turn(_SERVICE, within_s=_WITHIN_S, max_wait_s=_MAX_WAIT_S):
                     outgoing.request("GET", url, within_s=_WITHIN_S)
             except HeldBackError as error:
                 left = until - time.monotonic()

@@ -27,14 +27,14 @@ KIND = "host list"
 _PAUSE_S = 0.05
 _TRY_S = 3.0
 # A dead host never responds, so libpq needs a timeout to try the next one. 2 s is its minimum.
-_IMPATIENT = " connect_timeout=2 tcp_user_timeout=2000"
+_SHORT_TIMEOUTS = " connect_timeout=2 tcp_user_timeout=2000"
 _CONNINFO = "BENCH_CONNINFO"
 
 
 @contextmanager
 def writing(scene: Scene, folder: Path) -> Iterator[None]:
     """Run the client during the `with` block. It writes its history to `folder`."""
-    conninfo = scene.conninfo().replace(" connect_timeout=3", _IMPATIENT)
+    conninfo = scene.conninfo().replace(" connect_timeout=3", _SHORT_TIMEOUTS)
     with subprocess.Popen(
         [sys.executable, "-m", "bench.ha.host_list", str(folder)],
         cwd=REPOSITORY,

@@ -18,7 +18,7 @@ from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 
 _AT_ONCE = 64  # handshakes in flight
 _RETRY_S = 1
-_PATIENCE_S = 60
+_MAX_WAIT_S = 60
 _ERROR = b'{"type":"error"'
 _POSITION = b'{"type":"position"'
 _SEQ = b'"seq":'
@@ -112,7 +112,7 @@ async def main() -> None:
                 read_buffer_init_size=1024,
                 local_addr=(order["address"], 0),
             )
-            await asyncio.wait_for(listener.ready, _PATIENCE_S)
+            await asyncio.wait_for(listener.ready, _MAX_WAIT_S)
             return listener
 
     kept = await asyncio.gather(*map(connect, order["watchers"]))

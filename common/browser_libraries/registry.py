@@ -37,7 +37,7 @@ def download(package: str, version: str) -> bytes:
     try:
         request = _request(f"{registry.rstrip('/')}/{package}/-/{name}-{version}.tgz", config)
         host = request.host
-        return _receive_patiently(config, request)
+        return _receive_with_retries(config, request)
     except HTTPError as error:
         error.close()
         raise DownloadError(f"{host} answered with status {error.code}") from None
@@ -121,7 +121,7 @@ def _opener(config: Mapping[str, str], host: str) -> OpenerDirector:
     return build_opener(HTTPSHandler(context=context), ProxyHandler(proxies))
 
 
-def _receive_patiently(config: Mapping[str, str], request: Request) -> bytes:
+def _receive_with_retries(config: Mapping[str, str], request: Request) -> bytes:
     """Try three times, unless the registry's answer shows that it would refuse again."""
     opener = _opener(config, urlsplit(request.full_url).hostname or "")
     for pause in _PAUSES_S:

@@ -39,7 +39,7 @@ PAUSE_S = 60.0
 
 Without the pause, the primary role would move from host to host continually if all disks were full.
 """
-PATIENCE_S = 60.0
+TIMEOUT_S = 60.0
 ETCD_EVERY = 5
 """The number of disk checks per check of etcd."""
 
@@ -65,7 +65,7 @@ def hand_over(settings: Path, name: str) -> str:
         stderr=subprocess.STDOUT,
         text=True,
         check=False,
-        timeout=PATIENCE_S,
+        timeout=TIMEOUT_S,
     )
     said = [line.strip() for line in done.stdout.splitlines() if line.strip()]
     return next((line for line in reversed(said) if line[0] not in "+|"), "nothing")
@@ -158,7 +158,7 @@ def check_disk(folder: Path, settings: Path, name: str) -> None:
         logger.warning(
             "[switchover.timed_out] Patroni did not answer the request to move the primary "
             "database within %g s. Will retry.",
-            PATIENCE_S,
+            TIMEOUT_S,
         )
     time.sleep(PAUSE_S)
 

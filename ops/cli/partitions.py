@@ -66,7 +66,7 @@ def maintain(
     name: retention.SetName = None,
     dry_run: console.DryRun = False,
     as_json: console.AsJson = False,
-    patience: retention.Patience = detaching.PATIENCE,
+    timeout_s: retention.Timeout = detaching.TIMEOUT_S,
 ) -> None:
     """Run the daily maintenance of partitions.
 
@@ -89,7 +89,7 @@ def maintain(
             clock = None
             while clock != (clock := connection.execute(_CLOCK).fetchall()):
                 problems.clear()
-                runs = _maintain(connection, entries, patience, expired, problems)
+                runs = _maintain(connection, entries, timeout_s, expired, problems)
     if as_json:
         console.show([asdict(run) for run in runs], as_json)
     else:
@@ -102,17 +102,17 @@ def maintain(
 def _maintain(
     connection: psycopg.Connection,
     entries: list[maintenance.PartitionSet],
-    patience: float,
+    timeout_s: float,
     expired: Counter[str],
     problems: list[str],
 ) -> list[daily_run.Run]:
     """Run all steps once. Count the expired rows in `expired`, and add failures to `problems`."""
-    runs = [daily_run.maintain_set(connection, entry, patience) for entry in entries]
+    runs = [daily_run.maintain_set(connection, entry, timeout_s) for entry in entries]
     # Retention comes first, so that no other step can use up its time.
     steps: dict[str, Callable[[], object]] = {
         "archives": partial(retention.delete_expired_archives, connection),
         "retention": partial(expiry.apply_rules, connection, expired),
-        "indexes": partial(walker_indexes.build, connection, patience),
+        "indexes": partial(walker_indexes.build, connection, timeout_s),
         "deletions": partial(deletions.finish, connection, _DELETING_S),
         # The refresh gets its own session, which gives way to calls. This one must not,
         # because calls wait for the locks that it takes.

@@ -11,7 +11,7 @@ from common.redis.client import Redis, RedisGoneError
 from common.redis.keys import last_key, sessions_key
 from common.settings import settings
 
-_PATIENCE_S = 5
+_MAX_WAIT_S = 5
 """Seconds for which Redis is retried. A single attempt times out after 50 ms, which is too short on
 a busy machine.
 """
@@ -32,7 +32,7 @@ async def _end_all(user_id: UUID, journey_ids: Sequence[UUID]) -> int:
         await redis.warm()
         async for attempt in AsyncRetrying(
             retry=retry_if_exception_type(RedisGoneError),
-            stop=stop_after_delay(_PATIENCE_S),
+            stop=stop_after_delay(_MAX_WAIT_S),
             wait=wait_fixed(0.1),
             reraise=True,
         ):

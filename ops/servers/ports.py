@@ -7,17 +7,17 @@ from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
 
 
-def refuse_taken_ports(ports: dict[str, int], patience: float) -> None:
+def refuse_taken_ports(ports: dict[str, int], wait_s: float) -> None:
     """Raise OperatorError if one of `ports` is in use, or if this user may not open it.
 
-    Wait up to `patience` seconds for each port, in case one of our own programs is still exiting.
+    Wait up to `wait_s` seconds for each port, in case one of our own programs is still exiting.
     """
     for name, port in ports.items():
         if port < 1024 and not is_free(port) and not listens("127.0.0.1", port):
             raise OperatorError(f"This user may not open port {port} ({name}). Use sudo.")
         wait(
             partial(is_free, port),
-            patience,
+            wait_s,
             f"Port {port} ({name}) is taken by another program, perhaps another Safe Route, so "
             "nothing was started. Stop that program, or choose another port.",
         )

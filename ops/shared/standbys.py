@@ -18,7 +18,7 @@ select slot_name::text from pg_replication_slots
 where slot_type = 'logical' and database = current_database() order by 1
 """
 _PAUSE = 0.05
-_PATIENCE_S = 30
+_MAX_WAIT_S = 30
 
 
 def replayed(
@@ -44,7 +44,7 @@ def await_crimes(connection: psycopg.Connection) -> None:
     """Wait until the standbys show crimes as the primary does, or raise OperatorError."""
     [(lsn,)] = connection.execute("select pg_current_wal_flush_lsn()::text")
     with bar("Waiting for the standbys"):
-        found = replayed(connection, lsn, time.monotonic() + _PATIENCE_S)
+        found = replayed(connection, lsn, time.monotonic() + _MAX_WAIT_S)
     if behind := [name for name, _, is_there in found if not is_there]:
         raise OperatorError(
             "the change is stored, but these standbys still show the crimes as before: "

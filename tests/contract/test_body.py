@@ -13,7 +13,7 @@ import pytest
 
 from tests.support.answers import assert_error
 from tests.support.serving import Api
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 GZIP = {"Content-Encoding": "gzip"}
 LIMIT = 2 * 1024 * 1024
@@ -108,7 +108,7 @@ def test_a_request_with_a_truncated_body_is_not_run(api: Api, database: psycopg.
     before = database.execute("select last_value, is_called from api.calls").fetchone()
     url = httpx.URL(api.url)
     for part in (b"", b"{}"):
-        with socket.create_connection((url.host, url.port), timeout=PATIENCE_S) as client:
+        with socket.create_connection((url.host, url.port), timeout=MAX_WAIT_S) as client:
             client.sendall(
                 b"POST /rpc/count_call HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n" + part
             )

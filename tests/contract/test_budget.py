@@ -14,7 +14,7 @@ from tests.support.answers import assert_error
 from tests.support.postgres import Primary, wait_for_replay
 from tests.support.serving import FUNCTIONS, Api, database_to_serve, serve
 from tests.support.threads import in_background
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 BUDGET = 13
 OURS = (
@@ -79,7 +79,7 @@ def test_processes_never_have_more_than_the_budget(
         callers = [partial(load, api, path) for api in (*apis, late) for path in paths]
         with in_background(callers, stop):
             counts: list[int] = []
-            deadline = time.monotonic() + PATIENCE_S
+            deadline = time.monotonic() + MAX_WAIT_S
             while len(counts) < 120 or (max(counts) < BUDGET - 1 and time.monotonic() < deadline):
                 counts += (open.execute(OURS).fetchone()[0] for open in open_on.values())
         assert BUDGET - 1 <= max(counts) <= BUDGET

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from tests.support.fronts import Fronted, answers, fronted, read_all
 from tests.support.fuzzing import fuzz
 from tests.support.serving import Api
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 REQUEST = (
     b"POST /rpc/my_journeys HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
@@ -76,7 +76,7 @@ def mangled(draw: Any) -> bytes:
 
 def exchange(port: int, request: bytes) -> bytes:
     """Send the request, and return all bytes received until the connection closes."""
-    with socket.create_connection(("127.0.0.1", port), timeout=PATIENCE_S) as client:
+    with socket.create_connection(("127.0.0.1", port), timeout=MAX_WAIT_S) as client:
         with contextlib.suppress(ConnectionError):
             client.sendall(request)
         with contextlib.suppress(OSError):

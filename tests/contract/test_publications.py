@@ -17,7 +17,7 @@ from api.rpc.publications import KEPT_S, channel, last_key
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import Api, bearer, serve
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.support.walks import ALONE, Walk, at, point, start
 
 PERSON = "00000000-0000-4000-8000-000000000180"
@@ -67,9 +67,9 @@ class Watcher:
     def __init__(self, client: "redis.Redis[bytes]", topic: str) -> None:
         self._pubsub = client.pubsub()
         self._pubsub.ssubscribe(channel(topic))
-        assert self._pubsub.get_message(timeout=PATIENCE_S) is not None
+        assert self._pubsub.get_message(timeout=MAX_WAIT_S) is not None
 
-    def next(self, seconds: float = PATIENCE_S) -> Any:
+    def next(self, seconds: float = MAX_WAIT_S) -> Any:
         message = self._pubsub.get_message(timeout=seconds)
         return None if message is None else json.loads(message["data"])
 

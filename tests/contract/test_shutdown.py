@@ -19,7 +19,7 @@ from api.http import server as api_front
 from tests.support.fronts import Fronted, answers, fronted, read_all
 from tests.support.postgres import Primary
 from tests.support.serving import Api, serve
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 GET = b"GET /first HTTP/1.1\r\nHost: x\r\n\r\n"
 SLOW = b"GET /slow HTTP/1.1\r\nHost: x\r\n\r\n"
@@ -30,7 +30,7 @@ def slow_call(front: Fronted, request: bytes = SLOW) -> Iterator[socket.socket]:
     """Yield a client whose call runs until the test releases it."""
     with front.connect() as client:
         client.sendall(request)
-        assert front.recorder.started.wait(PATIENCE_S)
+        assert front.recorder.started.wait(MAX_WAIT_S)
         yield client
 
 
@@ -155,8 +155,8 @@ class Hammer:
 
     def run(self) -> None:
         where = urlsplit(self.api.url)
-        client = http.client.HTTPConnection(where.hostname or "", where.port, timeout=PATIENCE_S)
-        deadline = time.monotonic() + 2 * PATIENCE_S
+        client = http.client.HTTPConnection(where.hostname or "", where.port, timeout=MAX_WAIT_S)
+        deadline = time.monotonic() + 2 * MAX_WAIT_S
         while time.monotonic() < deadline:
             try:
                 client.connect()

@@ -18,7 +18,7 @@ from ops.database.schema import locks
 from tests.support.pair import serve_pair, set_standbys, waiting_for
 from tests.support.postgres import Primary
 from tests.support.serving import bearer
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 from tests.support.walks import ALONE, LAT, LON, Walk, point, start
 
 POOL = 8
@@ -131,7 +131,7 @@ def test_the_sos_of_a_tracker_is_answered_while_its_last_upload_holds_its_locks(
     message = site.tracker(walk)
     with site.database.transaction():
         site.database.execute("update core.trackers set last_heard_at = now()")
-        assert site.track(message | {"alarm": "sos"}).result(PATIENCE_S).status_code == 200
+        assert site.track(message | {"alarm": "sos"}).result(MAX_WAIT_S).status_code == 200
         eventually(lambda: site.database.execute("select from pg_locks where not granted").rowcount)
     confirmed = "select from core.trackers where user_id = %s and confirmed_at is not null"
     eventually(lambda: site.database.execute(confirmed, [walk.person]).rowcount == 1)

@@ -17,7 +17,7 @@ the ledger of the surviving primary:
   token. Direct writers keep trying every PostgreSQL server with `synchronous_commit = local`,
   which detects an old primary that still writes even if no API client reaches it.
 - `wrong answer`: the only errors are the retryable 503 and 429, and an SOS never gets 429.
-- `unheard`: every SOS is answered within a minute (the clients' PATIENCE_S).
+- `unheard`: every SOS is answered within a minute (the clients' MAX_WAIT_S).
 - `stale`: a read with a write's token shows that write and the same client's earlier ones.
 - `broken chain`: the hash chains of the alerts' events are intact.
 """

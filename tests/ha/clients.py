@@ -27,7 +27,7 @@ from tests.ha.workload import END_S, Plan
 
 TRY_S = 3.0
 """The timeout of one attempt, in seconds."""
-PATIENCE_S = 60.0
+MAX_WAIT_S = 60.0
 """How long a client keeps retrying one call, in seconds."""
 BUSY = (429, 503)
 """The HTTP statuses that a client retries."""
@@ -48,7 +48,7 @@ class Client:
 
     async def call(self, kind: str, key: str, request: Callable[[], httpx.Request]) -> "Answer":
         """Retry a call until it gets a response that is not retryable."""
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + MAX_WAIT_S
         while True:
             answer = await self._try(kind, key, request())
             if answer.is_final or time.monotonic() > deadline:

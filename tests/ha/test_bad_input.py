@@ -107,7 +107,7 @@ def test_too_little_memory_is_reported(tmp_path: Path, monkeypatch: pytest.Monke
 
 
 def test_a_port_in_use_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(checks, "PATIENCE_S", 0)
+    monkeypatch.setattr(checks, "MAX_WAIT_S", 0)
     cluster = Cluster(inventory(), tmp_path / "state")
     with simulated(cluster.inventory):
         host = cluster.inventory.hosts[1]

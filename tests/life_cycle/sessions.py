@@ -16,7 +16,7 @@ from psycopg import pq
 
 from tests.life_cycle.town import Town
 from tests.support.postgres import conninfo
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 DEADLOCK = "error 40P01"
 BEFORE_A_WRITE = "select pg_advisory_xact_lock(1)"
@@ -52,12 +52,12 @@ class Session:
 
     def finish(self) -> str:
         """Wait for the statement, and return `ok` or the code of its error or refusal."""
-        assert self._has_finished(PATIENCE_S), "A statement waits for a lock that nobody releases."
+        assert self._has_finished(MAX_WAIT_S), "A statement waits for a lock that nobody releases."
         return self.answer
 
     def waits(self) -> bool:
         """Return true once the statement waits for a lock, or false once it has finished."""
-        deadline = monotonic() + PATIENCE_S
+        deadline = monotonic() + MAX_WAIT_S
         while not self._has_finished(0.002):
             if self._town.column("select pg_blocking_pids(%s)", self.pid) != [[]]:
                 return True

@@ -22,7 +22,7 @@ from tests.life_cycle.phone import Phone
 from tests.life_cycle.town import Town
 from tests.life_cycle.walker import WRONG_CODE, Opening, Walker, begin
 from tests.support.serving import bearer
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 GIVEN_CODE, SECRET_CODE = "1111", "2222"
 ANY_CODE = (GIVEN_CODE, GIVEN_CODE, GIVEN_CODE, WRONG_CODE, None, *NEW_CODES)
@@ -84,7 +84,7 @@ class Worlds:
         for walker in (*self.walkers, self._bystander):
             live.ssubscribe(*(f"live:{{{topic}}}" for topic in _topics(walker)))
             for _ in _topics(walker):
-                while live.get_message(timeout=PATIENCE_S)["type"] != "ssubscribe":
+                while live.get_message(timeout=MAX_WAIT_S)["type"] != "ssubscribe":
                     pass
         begin(town, [(walker, opening) for walker in self.walkers])
         # The two watches began moments apart, and a position between them would count in only one.
@@ -171,7 +171,7 @@ class Worlds:
         headers = bearer(sub=self._bystander.user_id)
         self.client.post("/rpc/record_points", json=last, headers=headers).raise_for_status()
         while True:
-            received = self.live.get_message(timeout=PATIENCE_S)
+            received = self.live.get_message(timeout=MAX_WAIT_S)
             topic = received["channel"].decode().removeprefix("live:{").removesuffix("}")
             if topic in _topics(self._bystander):
                 return

@@ -16,7 +16,7 @@ import pytest
 from common.system.paths import REPOSITORY
 from ops.database.schema import migrations
 from ops.database.schema import sources as schema
-from ops.database.schema.upgrade import PATIENT, Patience, bring_up_to_date
+from ops.database.schema.upgrade import DEFAULT_RETRY_POLICY, RetryPolicy, bring_up_to_date
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here
 from tests.support.postgres import Primary
@@ -84,16 +84,20 @@ class Checkout:
             "SAFEROUTE_ADMIN_PASSWORD": self.primary.password,
         }
 
-    def migrate(self, phase: str | None = None, patience: Patience = PATIENT) -> list[str]:
+    def migrate(
+        self, phase: str | None = None, retry_policy: RetryPolicy = DEFAULT_RETRY_POLICY
+    ) -> list[str]:
         """Migrate as `saferoute migrate` does, and return the names of the applied steps."""
         conninfo = self.primary.conninfo(self.database)
         schema.create_database(conninfo, self.database)
-        return [done.name for done in bring_up_to_date(conninfo, self.known(), phase, patience)]
+        return [done.name for done in bring_up_to_date(conninfo, self.known(), phase, retry_policy)]
 
-    def refused(self, phase: str | None = None, patience: Patience = PATIENT) -> str:
+    def refused(
+        self, phase: str | None = None, retry_policy: RetryPolicy = DEFAULT_RETRY_POLICY
+    ) -> str:
         """Migrate, expect a one-line OperatorError, and return its message."""
         with pytest.raises(OperatorError) as caught:
-            self.migrate(phase, patience)
+            self.migrate(phase, retry_policy)
         assert "\n" not in str(caught.value)
         return str(caught.value)
 

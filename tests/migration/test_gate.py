@@ -13,7 +13,7 @@ import pytest
 from ops.database.schema import drift
 from ops.database.schema.migrations import Migration, known
 from ops.database.schema.switch import holds_calls_throughout
-from ops.database.schema.upgrade import Patience, bring_up_to_date, state_of
+from ops.database.schema.upgrade import RetryPolicy, bring_up_to_date, state_of
 from tests.migration.checkout import Checkout
 from tests.migration.dump import schema_text
 from tests.migration.releases import DATABASE, PREVIOUS, START, WALKER, call, server_of
@@ -156,7 +156,7 @@ def test_workers_that_do_not_know_the_gate_cannot_starve_a_migration(
     checkout.write("schema/900_views.sql", VIEWS.format(2))
     checkout.write("schema/910_policies.sql", POLICIES.format(0.2))
     with ThreadPoolExecutor(1) as thread:
-        applied = thread.submit(checkout.migrate, patience=Patience(0.2, 3))
+        applied = thread.submit(checkout.migrate, retry_policy=RetryPolicy(0.2, 3))
         while not wait([applied], 0.02).done:
             caller.execute("select from core.alerts, core.walks")
         assert applied.result() == ["2 files of sql/"]

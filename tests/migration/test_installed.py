@@ -3,7 +3,7 @@
 import pytest
 
 from ops.database.schema import sources
-from ops.database.schema.upgrade import Patience
+from ops.database.schema.upgrade import RetryPolicy
 from tests.migration.checkout import Checkout
 
 RATE = """\
@@ -66,7 +66,7 @@ def test_a_new_signature_locks_no_table_if_nothing_depends_on_the_function(
     checkout.migrate()
     checkout.write("functions/alone.sql", text.replace(before, after))
     with checkout.locked("core.cities"):
-        assert checkout.migrate(patience=Patience(attempts=1)) == ["sql/functions/alone.sql"]
+        assert checkout.migrate(retry_policy=RetryPolicy(attempts=1)) == ["sql/functions/alone.sql"]
 
 
 def test_a_column_can_be_removed_from_a_view_that_another_view_uses(checkout: Checkout) -> None:

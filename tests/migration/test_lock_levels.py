@@ -4,7 +4,7 @@ import psycopg
 import pytest
 
 from ops.database.schema.migrations import known
-from ops.database.schema.upgrade import Patience, bring_up_to_date
+from ops.database.schema.upgrade import RetryPolicy, bring_up_to_date
 from tests.support.postgres import conninfo
 
 BLOCKED = """
@@ -33,5 +33,5 @@ def test_rerunning_every_schema_file_locks_only_ops_and_analytics(db: psycopg.Co
             raise AtTheGate
 
     with pytest.raises(AtTheGate):
-        list(bring_up_to_date(conninfo(db), known(), "pre", Patience(30, 2), look))
+        list(bring_up_to_date(conninfo(db), known(), "pre", RetryPolicy(30, 2), look))
     assert {name.partition(".")[0] for name in blocked} == {"ops", "analytics"}

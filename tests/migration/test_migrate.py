@@ -7,7 +7,7 @@ from functools import partial
 import psycopg
 import pytest
 
-from ops.database.schema.upgrade import Patience
+from ops.database.schema.upgrade import RetryPolicy
 from tests.migration.checkout import Checkout
 from tests.support.postgres import conninfo
 from tests.support.waiting import ask_until
@@ -166,7 +166,7 @@ def test_the_command_fails_if_a_lock_is_never_released(
 ) -> None:
     session.execute("select 1 from core.cities")
     path = new_checkout.add("paint", "alter table core.cities add colour text;")
-    line = new_checkout.refused(patience=Patience(0.05, 2))
+    line = new_checkout.refused(retry_policy=RetryPolicy(0.05, 2))
     assert f"migrations/{path.name} line 2: " in line
     assert "lock timeout (2 attempts of 0.05 s)" in line
     session.rollback()
@@ -182,7 +182,7 @@ def test_the_command_retries_until_a_lock_is_released(
         ThreadPoolExecutor(1) as thread,
         psycopg.connect(conninfo(session), autocommit=True) as other,
     ):
-        applied = thread.submit(new_checkout.migrate, patience=Patience(0.2, 60))
+        applied = thread.submit(new_checkout.migrate, retry_policy=RetryPolicy(0.2, 60))
         waits = "select from pg_locks where not granted and relation = 'core.cities'::regclass"
         _until(lambda: other.execute(waits).rowcount == 1)
         _until(lambda: other.execute(waits).rowcount == 0)
@@ -203,7 +203,7 @@ def test_calls_that_lock_tables_in_the_other_order_do_not_starve_a_migration(
         "alter table core.cities add colour text;",
     )
     with ThreadPoolExecutor(1) as thread:
-        applied = thread.submit(new_checkout.migrate, patience=Patience(0.2, 6))
+        applied = thread.submit(new_checkout.migrate, retry_policy=RetryPolicy(0.2, 6))
         while not wait([applied], 0.02).done:
             session.execute("select 1 from core.cities, core.parks")
             session.rollback()

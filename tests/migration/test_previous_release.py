@@ -29,7 +29,7 @@ from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import SECRET, bearer, raise_limits
-from tests.support.waiting import PATIENCE_S, wait_for
+from tests.support.waiting import MAX_WAIT_S, wait_for
 
 pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
@@ -254,6 +254,6 @@ def token_in(text: str) -> str:
 
 def receive(watcher: ClientConnection, kind: str) -> dict[str, Any]:
     """Return the next message of this type."""
-    while (message := json.loads(watcher.recv(PATIENCE_S)))["type"] != kind:
+    while (message := json.loads(watcher.recv(MAX_WAIT_S)))["type"] != kind:
         assert message["type"] != "error", message
     return message

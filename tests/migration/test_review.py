@@ -8,7 +8,7 @@ import pytest
 
 from ops.database.schema import blockers, ordering
 from ops.database.schema.migrations import known
-from ops.database.schema.upgrade import Patience, bring_up_to_date
+from ops.database.schema.upgrade import RetryPolicy, bring_up_to_date
 from tests.migration.checkout import Checkout
 from tests.migration.test_gate import NOTES, TABLES, checkout, write_second_release
 from tests.support.waiting import eventually, wait_for
@@ -81,7 +81,7 @@ def test_a_migration_that_gives_up_names_its_blocker(checkout: Checkout) -> None
     checkout.add("paint", "alter table core.walks add colour text;")
     with psycopg.connect(checkout.primary.conninfo(checkout.database)) as reader:
         reader.execute("table core.walks")
-        said = checkout.refused(patience=Patience(0.5, 2))
+        said = checkout.refused(retry_policy=RetryPolicy(0.5, 2))
         assert f"process {reader.info.backend_pid} (user postgres, " in said
 
 
@@ -113,7 +113,7 @@ def test_a_migration_gets_past_autovacuum(checkout: Checkout) -> None:
             admin.execute("alter system set autovacuum_naptime = 1")
             admin.execute("select pg_reload_conf()")
             wait_for(lambda: admin.execute(vacuums).rowcount, "an autovacuum")
-            assert checkout.migrate(patience=Patience(0.1, 3))
+            assert checkout.migrate(retry_policy=RetryPolicy(0.1, 3))
         finally:
             admin.execute("alter system reset autovacuum")
             admin.execute("alter system reset autovacuum_naptime")

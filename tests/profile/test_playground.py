@@ -13,7 +13,7 @@ from ops.cli.demo.people import PHONES
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.chromium import ONLY_2D, chromium
 from tests.support.stack import Stack
-from tests.support.waiting import PATIENCE_S, wait_for
+from tests.support.waiting import MAX_WAIT_S, wait_for
 
 
 @pytest.fixture
@@ -21,7 +21,7 @@ async def page(stack: Stack) -> AsyncIterator[Page]:
     """The playground, in a browser that may not know its location."""
     async with chromium() as browser:
         page, mistakes = await browser.new_page(timezone_id="Europe/Lisbon"), []
-        page.set_default_timeout(PATIENCE_S * 1000)
+        page.set_default_timeout(MAX_WAIT_S * 1000)
         page.on("pageerror", lambda error: mistakes.append(str(error)))
         await page.add_init_script(ONLY_2D)
         await page.goto(stack.playground)

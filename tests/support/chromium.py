@@ -7,7 +7,7 @@ from pathlib import Path
 from playwright.async_api import Browser, async_playwright, expect
 
 from tests.support.skips import skip_outside_ci
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
 FLAGS = (
@@ -37,6 +37,6 @@ async def chromium(name: str = "chromium-headless-shell") -> AsyncIterator[Brows
         skip_outside_ci(f"the browser tests need Debian's package {name}")
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(executable_path=program, args=FLAGS)
-        expect.set_options(timeout=PATIENCE_S * 1000)
+        expect.set_options(timeout=MAX_WAIT_S * 1000)
         yield browser
         await browser.close()

@@ -16,7 +16,7 @@ from api.http.connection import Connection
 from api.http.server import HttpServer
 from api.http.traffic import Traffic
 from api.shared.errors import RequestError
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 STATUSES = {"SR034": 431, "SR035": 408, "SR036": 400, "SR037": 414}
 
@@ -67,7 +67,7 @@ class Fronted:
 
     def connect(self) -> socket.socket:
         """Open a client connection."""
-        return socket.create_connection(("127.0.0.1", self.port), timeout=PATIENCE_S)
+        return socket.create_connection(("127.0.0.1", self.port), timeout=MAX_WAIT_S)
 
     def exchange(self, *parts: bytes) -> list["Answer"]:
         """Send all parts, half-close the connection, and read all responses."""
@@ -164,5 +164,5 @@ def fronted(limit: int = 100, drain_s: float = 0) -> Iterator[Fronted]:
     finally:
         recorder.released.set()
         front.force_exit = front.should_exit = True
-        thread.join(PATIENCE_S)
+        thread.join(MAX_WAIT_S)
     assert not thread.is_alive()

@@ -10,7 +10,7 @@ from typing import TextIO
 from urllib.parse import quote_plus, unquote_to_bytes
 
 from tests.support.ports import free_port
-from tests.support.waiting import PATIENCE_S, wait_for
+from tests.support.waiting import MAX_WAIT_S, wait_for
 
 USER, PASSWORD, SENDER = "saferoute", "the-password-of-the-test", "+447700900000"
 _CONFIGURATION = """
@@ -103,7 +103,7 @@ def running_kannel(folder: Path, port: int, reply_url: str) -> Iterator[Phones]:
 def _connect(port: int) -> socket.socket:
     def attempt() -> socket.socket | None:
         with suppress(ConnectionRefusedError):
-            return socket.create_connection(("127.0.0.1", port), PATIENCE_S)
+            return socket.create_connection(("127.0.0.1", port), MAX_WAIT_S)
         return None
 
     return wait_for(attempt, f"Kannel on port {port}")

@@ -12,9 +12,9 @@ from redis.crc import key_slot
 from ops.servers.redis_cluster import OPTIONS, RedisNode
 from tests.support.ports import free_port
 from tests.support.redis_cluster import LATE_MS, TestCluster
-from tests.support.waiting import PATIENCE_S, ask_until
+from tests.support.waiting import MAX_WAIT_S, ask_until
 
-_wait_until = partial(ask_until, seconds=PATIENCE_S, pause_s=0.01)
+_wait_until = partial(ask_until, seconds=MAX_WAIT_S, pause_s=0.01)
 
 
 @dataclass

@@ -14,7 +14,7 @@ from ops.servers import nginx as gateway
 from ops.servers.nginx import Gateway
 from tests.support.logs import records
 from tests.support.ports import free_port
-from tests.support.waiting import PATIENCE_S, wait_for
+from tests.support.waiting import MAX_WAIT_S, wait_for
 
 
 class Front:
@@ -93,10 +93,10 @@ def running_gateway(
 
 
 def _wait_for(known: Gateway, process: "subprocess.Popen[bytes]") -> None:
-    deadline = time.monotonic() + PATIENCE_S
+    deadline = time.monotonic() + MAX_WAIT_S
     while process.poll() is None and time.monotonic() < deadline:
         try:
-            socket.create_connection(("127.0.0.1", known.port), timeout=PATIENCE_S).close()
+            socket.create_connection(("127.0.0.1", known.port), timeout=MAX_WAIT_S).close()
         except ConnectionRefusedError:
             time.sleep(0.01)
         else:

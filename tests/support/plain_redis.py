@@ -9,7 +9,7 @@ import redis
 
 from ops.servers import redis_cluster
 from tests.support.ports import free_port
-from tests.support.waiting import PATIENCE_S, ask_until
+from tests.support.waiting import MAX_WAIT_S, ask_until
 
 PASSWORD = "p@ss/word"
 
@@ -22,7 +22,7 @@ def plain_redis(folder: Path, *options: str, port: int | None = None) -> Iterato
     command = [redis_cluster.program(), *fixed, "--dir", folder, *options]
     with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
         try:
-            ask_until(lambda: _answers(port), seconds=PATIENCE_S, pause_s=0.01)
+            ask_until(lambda: _answers(port), seconds=MAX_WAIT_S, pause_s=0.01)
             yield port
         finally:
             process.kill()

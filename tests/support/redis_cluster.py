@@ -19,9 +19,9 @@ from ops.servers import redis_cluster
 from ops.servers.identity import Identity
 from ops.servers.redis_cluster import OPTIONS, RedisNode
 from tests.support.ports import free_port
-from tests.support.waiting import PATIENCE_S, ask_until
+from tests.support.waiting import MAX_WAIT_S, ask_until
 
-_wait_until = partial(ask_until, seconds=PATIENCE_S, pause_s=0.01)
+_wait_until = partial(ask_until, seconds=MAX_WAIT_S, pause_s=0.01)
 
 DEAD_MS = 1000
 """The node timeout for failover tests. It is short, so that a killed master is replaced soon."""
@@ -104,7 +104,7 @@ class TestCluster:
 
     def wait_until_whole(self) -> None:
         """Wait until every node is running and every replica is replicating from its master."""
-        redis_cluster.wait_until_whole(self.nodes, self.password, PATIENCE_S)
+        redis_cluster.wait_until_whole(self.nodes, self.password, MAX_WAIT_S)
 
     def heal(self) -> None:
         """Restart the killed nodes, and wait until the cluster is healthy."""
@@ -196,6 +196,6 @@ async def wait_until_up(client: Redis) -> None:
     """Wait until the client is connected to every master. Its first attempt to connect may time out
     on a busy machine.
     """
-    async with asyncio.timeout(PATIENCE_S):
+    async with asyncio.timeout(MAX_WAIT_S):
         while not client.is_up:
             await asyncio.sleep(0.01)

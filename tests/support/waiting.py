@@ -6,14 +6,14 @@ from functools import partial
 from typing import TypeVar
 
 T = TypeVar("T")
-PATIENCE_S = 60.0
+MAX_WAIT_S = 60.0
 """The default timeout. It is generous, so that a busy machine does not fail a test."""
 
 
 def wait_for(
     find: Callable[[], T | None],
     what: str | Callable[[], str],
-    seconds: float = PATIENCE_S,
+    seconds: float = MAX_WAIT_S,
     pause_s: float = 0.1,
 ) -> T:
     """Poll `find` until it returns a truthy value, and return that value."""
@@ -33,5 +33,5 @@ def ask_until(is_so: Callable[[], bool], *, seconds: float, pause_s: float) -> f
     return time.monotonic() - begun
 
 
-eventually = partial(ask_until, seconds=PATIENCE_S, pause_s=0.005)
+eventually = partial(ask_until, seconds=MAX_WAIT_S, pause_s=0.005)
 """Poll every 5 ms until a condition is true, for changes that take only a moment."""

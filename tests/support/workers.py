@@ -15,9 +15,9 @@ from tests.fixtures.recorder import Recorder
 from tests.fixtures.stand_ins import WITHOUT_RATES, StandIns
 from tests.support.forked import Forked, main_of
 from tests.support.postgres import RUN_FOLDER, Primary
-from tests.support.waiting import PATIENCE_S, ask_until
+from tests.support.waiting import MAX_WAIT_S, ask_until
 
-wait_until = partial(ask_until, seconds=PATIENCE_S, pause_s=0.02)
+wait_until = partial(ask_until, seconds=MAX_WAIT_S, pause_s=0.02)
 
 PROBE = """
 create table if not exists probes (note text, at timestamptz not null default clock_timestamp());

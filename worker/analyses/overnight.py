@@ -114,7 +114,7 @@ def _begin(found: Provider, claims: Sequence[Mapping[str, Any]]) -> None:
     label = f"safe-route-{calls[0]['call_id']}"
     _note_job(found, _UNCONFIRMED + label, calls)
     try:
-        with turn(service_of(found), model, within_s=_CALL_S, patience_s=_CALL_S):
+        with turn(service_of(found), model, within_s=_CALL_S, max_wait_s=_CALL_S):
             job = found.begin_batch(asks, label)
     except UnknownEndError as error:
         _LOG.warning(

@@ -46,7 +46,7 @@ _LEASE_MARGIN_S = 60
 
 The margin covers the wait for the rate limiter.
 """
-_PATIENCE_S = 15
+_MAX_WAIT_S = 15
 """The longest wait for the rate limiter."""
 _RETRY_S = 5.0
 _HELD_BACK_RETRY_S = 2.0
@@ -196,7 +196,7 @@ def write(found: Provider, claim: Mapping[str, Any]) -> None:
     within_s = _time_limit_s(is_review=claim["is_review"])
     ask = instructions.ask(claim, settings().ai_thinking_effort)
     try:
-        with turn(service_of(found), model, within_s=within_s, patience_s=_PATIENCE_S):
+        with turn(service_of(found), model, within_s=within_s, max_wait_s=_MAX_WAIT_S):
             answer = paid(FEATURE, found, ask, within_s)
     except UnpaidError as error:
         _note_trouble(model, error.reason, _PAUSE_S, is_logged=error.is_logged)

@@ -51,7 +51,7 @@ class GatewaySms:
             self._alarms if message.is_alarm else self._others,
             within_s=within_s,
             is_alarm=message.is_alarm,
-            patience_s=_ALERT_WAIT_S if message.is_alarm else 0,
+            max_wait_s=_ALERT_WAIT_S if message.is_alarm else 0,
             may_be_trial=not message.is_hurried,
         ):
             answer = self._outgoing.request(

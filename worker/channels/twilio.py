@@ -244,7 +244,7 @@ class Account:
             within_s=within_s,
             is_alarm=is_alarm,
             is_look=is_look,
-            patience_s=_ALERT_WAIT_S if is_alarm else 0,
+            max_wait_s=_ALERT_WAIT_S if is_alarm else 0,
             may_be_trial=may_be_trial,
         )
 

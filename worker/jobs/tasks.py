@@ -141,7 +141,7 @@ def escalate() -> None:
     database.call("escalate", _ESCALATING)
 
 
-@database.patient
+@database.retry_on_disconnect
 def _claimed(function: str, row_id: str) -> tuple[Any, float]:
     """Claim rows by calling `tasks.<function>`. Return its result, and the monotonic time just
     before the call, from which the lease is counted.

@@ -2,7 +2,7 @@
 
 Wrap every attempt in `turn`. A turn is the permission to make one call:
 
-    with turn(GEMINI, model, within_s=30, patience_s=5):
+    with turn(GEMINI, model, within_s=30, max_wait_s=5):
         answer = ...  # raises TryAgainError if the service failed
 
 This module never retries. Retries are scheduled in the row that the call is about.
@@ -76,7 +76,7 @@ def turn(
     is_alarm: bool = False,
     is_look: bool = False,
     cost: int = 1,
-    patience_s: float = 0,
+    max_wait_s: float = 0,
     may_be_trial: bool = True,
 ) -> Iterator[None]:
     """Wait until the service may be called, and record the outcome of the call.
@@ -88,7 +88,7 @@ def turn(
       is_look: the call only reads. It neither opens nor closes the breaker, because a provider
         may list messages while it accepts none, or the reverse.
       cost: how many calls this one counts as.
-      patience_s: the longest wait for a turn.
+      max_wait_s: the longest wait for a turn.
       may_be_trial: whether the call may be the one that tests a service whose breaker is open.
 
     Raises HeldBackError if the service may not be called now.
@@ -97,7 +97,7 @@ def turn(
     `is_limit`. A HeldBackError from the body means that no call was made. Any other exception,
     including TakenLaterError, shows that the service is up.
     """
-    given = _begin(service, account, within_s, is_alarm, cost, patience_s)
+    given = _begin(service, account, within_s, is_alarm, cost, max_wait_s)
     if (refused := given.get("refused")) is not None:
         raise HeldBackError(_REASONS[refused].format(service.name), given["retry_after_s"])
     if given.get("is_trial") and not may_be_trial:
@@ -138,7 +138,7 @@ alarm is sent anyway.
 
 
 def _begin(
-    service: Service, account: str, within_s: float, is_alarm: bool, cost: int, patience_s: float
+    service: Service, account: str, within_s: float, is_alarm: bool, cost: int, max_wait_s: float
 ) -> Mapping[str, Any]:
     asked = (
         "begin_outbound",
@@ -146,7 +146,7 @@ def _begin(
         account,
         is_alarm,
         timedelta(seconds=within_s),
-        timedelta(seconds=patience_s),
+        timedelta(seconds=max_wait_s),
         service.per_second,
         service.burst,
         cost,

@@ -22,7 +22,7 @@ Made = tuple[str, bytes]
 
 _LEASE = timedelta(minutes=2)
 _EXPORT_LEASE = timedelta(minutes=10)
-_EXPORT_PATIENCE = timedelta(hours=1)
+_EXPORT_MAX_WAIT = timedelta(hours=1)
 # The maximum size of an export, in bytes. It is limited because an export is stored in a single
 # row, which is read into memory all at once.
 _LARGEST = 100 * 2**20
@@ -149,11 +149,11 @@ def _export(claim: Claim) -> Made:
     """
     with tempfile.TemporaryDirectory(prefix="saferoute-export-") as folder:
         path = Path(folder) / "export.zip"
-        patience = _EXPORT_LEASE - timedelta(minutes=1)
+        timeout = _EXPORT_LEASE - timedelta(minutes=1)
         try:
             done = command.saferoute(
                 *("users", "export", "-", str(path)),
-                timeout_s=patience.total_seconds(),
+                timeout_s=timeout.total_seconds(),
                 stdin=claim["user_id"],
             )
         except subprocess.TimeoutExpired:
@@ -163,7 +163,7 @@ def _export(claim: Claim) -> Made:
                 "[export.failed] Could not export a user's data: %s", done.stderr.strip()[-500:]
             )
             waited = datetime.now(UTC) - datetime.fromisoformat(claim["asked_at"])
-            if waited < _EXPORT_PATIENCE:
+            if waited < _EXPORT_MAX_WAIT:
                 raise NotNowError("The export failed, and will be retried.")
             raise FailedError("The export failed. Ask the operator for your data.")
         if path.stat().st_size > _LARGEST:

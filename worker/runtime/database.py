@@ -39,7 +39,7 @@ _CONNECTION_ERRORS = (
 )
 
 
-patient = retry(
+retry_on_disconnect = retry(
     retry=retry_if_exception_type(_CONNECTION_ERRORS),
     # Retry for 30 s, because a failover takes 2 to 5 s, or 20 s if the host died. The remaining
     # time is needed to replace the connections to a dead host, each of which fails once when it is
@@ -71,7 +71,7 @@ def _statement(function: str, arguments: int) -> bytes:
     return sql.SQL("select tasks.{}({})").format(sql.Identifier(function), places).as_bytes()
 
 
-call_retrying = patient(call)
+call_retrying = retry_on_disconnect(call)
 """Call `tasks.<function>`, and retry for 30 s while there is no primary. The SQL function must be
 idempotent.
 """

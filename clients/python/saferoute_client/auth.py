@@ -130,10 +130,10 @@ class Auth:
         found = await self.require_identity(ASK_S)
         return found.person if isinstance(found, Doubt) else found
 
-    async def require_identity(self, patience_s: float) -> str | Doubt:
-        """Return the owner, or a doubt if a token function takes longer than `patience_s`."""
+    async def require_identity(self, timeout_s: float) -> str | Doubt:
+        """Return the owner, or a doubt if a token function takes longer than `timeout_s`."""
         until = time.monotonic() + FIRST_READ_S
-        while not (found := await self._identify(patience_s)):
+        while not (found := await self._identify(timeout_s)):
             if self._provider or self._values.knows("session"):
                 raise SafeRouteError(401, "SR001", "Nobody is signed in.")
             if time.monotonic() > until:
@@ -204,8 +204,8 @@ class Auth:
             self._renewal.cancel()
             await asyncio.gather(self._renewal, return_exceptions=True)
 
-    async def _identify(self, patience_s: float) -> str | Doubt | None:
-        return await self._provider.identify(patience_s) if self._provider else self.owner()
+    async def _identify(self, timeout_s: float) -> str | Doubt | None:
+        return await self._provider.identify(timeout_s) if self._provider else self.owner()
 
     def _last_token(self) -> str | None:
         if self._provider:

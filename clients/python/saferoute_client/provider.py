@@ -119,14 +119,14 @@ class Provider:
         """Return the last person known. After an offline restart, the function may give nothing."""
         return subject_of(self.last) if self.last else self._values.read("token-owner")
 
-    async def identify(self, patience_s: float) -> str | Doubt | None:
+    async def identify(self, timeout_s: float) -> str | Doubt | None:
         """Ask the token function who is signed in. Its errors are raised if nobody is known."""
         known = self.known_owner()
         if isinstance(self._given, str):
             return known
         asked_at, answer = time.monotonic(), asyncio.get_running_loop().create_future()
         asking = self._ask(self._given, answer)
-        await asyncio.wait([answer], timeout=patience_s)
+        await asyncio.wait([answer], timeout=timeout_s)
         if not answer.done():
             self._ask(self._given)  # Perhaps only that one call of the function hangs.
         if known is None or known == self._left or self._has_nobody:

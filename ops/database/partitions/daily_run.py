@@ -25,7 +25,7 @@ class Run:
 
 
 def maintain_set(
-    connection: psycopg.Connection, entry: PartitionSet, patience: float = detaching.PATIENCE
+    connection: psycopg.Connection, entry: PartitionSet, timeout_s: float = detaching.TIMEOUT_S
 ) -> Run:
     """Run all maintenance steps for a partitioned table, and log them in `core.maintenance_runs`.
 
@@ -57,7 +57,7 @@ def maintain_set(
                 run.replayed += number
 
     def finish_detach() -> None:
-        detaching.finish(connection, entry, patience)
+        detaching.finish(connection, entry, timeout_s)
 
     def retire_due() -> None:
         [(mistake,)] = connection.execute("select core.retention_mistake(%s)", [entry.parent])
@@ -66,7 +66,7 @@ def maintain_set(
         due = retention.due_periods(connection, entry)
         if due:
             maintenance.refuse_lagging_replica(connection)
-        done = retention.retire_periods(connection, entry, due, patience, problems)
+        done = retention.retire_periods(connection, entry, due, timeout_s, problems)
         run.retired = len(done)
         run.retired_by = {each.period: each.retired_by for each in done if each.retired_by}
 

@@ -12,7 +12,7 @@ from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.maintenance import PartitionSet
 
-PATIENCE = 60.0
+TIMEOUT_S = 60.0
 """Seconds that a detach waits for other transactions that use the partitioned table. The wait does
 not block reads or writes.
 """
@@ -32,11 +32,11 @@ order by xact_start limit 1
 
 
 def detach(
-    connection: psycopg.Connection, entry: PartitionSet, table: str, patience: float = PATIENCE
+    connection: psycopg.Connection, entry: PartitionSet, table: str, timeout_s: float = TIMEOUT_S
 ) -> None:
     """Detach the time partition `table` from its parent without blocking readers or writers."""
     if _pending(connection, entry) is None:
-        _alter(connection, entry, table, "concurrently", patience)
+        _alter(connection, entry, table, "concurrently", timeout_s)
         return
     # A table can have only one concurrent detach, and that one may wait for a reader of its own
     # period alone. An ordinary detach still works if nobody holds the whole table.
@@ -47,10 +47,12 @@ def detach(
     )
 
 
-def finish(connection: psycopg.Connection, entry: PartitionSet, patience: float = PATIENCE) -> None:
+def finish(
+    connection: psycopg.Connection, entry: PartitionSet, timeout_s: float = TIMEOUT_S
+) -> None:
     """Finish an interrupted detach, if there is one, because it prevents further detaches."""
     if table := _pending(connection, entry):
-        _alter(connection, entry, table, "finalize", patience)
+        _alter(connection, entry, table, "finalize", timeout_s)
 
 
 def _pending(connection: psycopg.Connection, entry: PartitionSet) -> str | None:
@@ -78,18 +80,18 @@ def free(connection: psycopg.Connection, table: str) -> None:
 
 
 def _alter(
-    connection: psycopg.Connection, entry: PartitionSet, table: str, how: str, patience: float
+    connection: psycopg.Connection, entry: PartitionSet, table: str, how: str, timeout_s: float
 ) -> None:
     """Run DETACH PARTITION with CONCURRENTLY or FINALIZE, under a statement timeout."""
     statement = sql.SQL("alter table {} detach partition {} {}").format(
         sql.SQL(entry.parent), sql.SQL(table), sql.SQL(how)
     )
-    connection.execute(f"set statement_timeout = {round(patience * 1000)}")
+    connection.execute(f"set statement_timeout = {round(timeout_s * 1000)}")
     try:
         connection.execute(statement)
     except psycopg.errors.QueryCanceled as error:
         raise OperatorError(
-            f"the partition {table} could not be detached within {patience:g} s, because it is in "
+            f"the partition {table} could not be detached within {timeout_s:g} s, because it is in "
             "use: run the command again to continue" + _blocker(connection, entry, table)
         ) from error
     finally:

@@ -25,15 +25,15 @@ where pg_is_in_recovery() and l.relation = %s::regclass and a.datname = current_
 
 
 def retire(
-    connection: psycopg.Connection, entry: PartitionSet, table: str, patience: float
+    connection: psycopg.Connection, entry: PartitionSet, table: str, timeout_s: float
 ) -> str | None:
-    """Have pg_partman drop or detach the period `table`, within about `patience` seconds.
+    """Have pg_partman drop or detach the period `table`, within about `timeout_s` seconds.
 
     Return None if it did, and otherwise the reason. The period is then unchanged.
     """
     if connection.execute("select core.partman_can_retire(%s)", [table]).fetchone() != (True,):
         return "pg_partman retires only the oldest period, and only once it has expired"
-    attempts = min(ATTEMPTS, 1 + int(patience * _ATTEMPTS_A_SECOND))
+    attempts = min(ATTEMPTS, 1 + int(timeout_s * _ATTEMPTS_A_SECOND))
     try:
         if maintenance.with_lock_retries(
             connection, table, partial(_try, connection, entry, table), attempts

@@ -25,9 +25,9 @@ from ops.shared.progress import bar
 _ATTEMPTS = 3
 PARTMAN = "pg_partman"
 
-Patience = Annotated[
+Timeout = Annotated[
     float,
-    typer.Option(help="Seconds to wait for transactions that use the set.", min=0.1),
+    typer.Option("--patience", help="Seconds to wait for transactions that use the set.", min=0.1),
 ]
 SetName = Annotated[str | None, typer.Argument(help="One partition set. Default: all.")]
 
@@ -73,7 +73,7 @@ def retire(
     yes: console.Yes = False,
     dry_run: console.DryRun = False,
     as_json: console.AsJson = False,
-    patience: Patience = detaching.PATIENCE,
+    timeout_s: Timeout = detaching.TIMEOUT_S,
 ) -> None:
     """Drop the time partitions (periods) whose retention has expired.
 
@@ -94,14 +94,14 @@ def retire(
         for entry in entries:
             if not dry_run:
                 with maintenance.noting_failure(problems):
-                    detaching.finish(connection, entry, patience)
+                    detaching.finish(connection, entry, timeout_s)
             chosen = _chosen(connection, entry, period, early)
             if period and chosen[0].state == "archived":
                 _print_already_retired(entry, chosen[0])
             elif dry_run:
                 done += [_would_retire(connection, entry, each) for each in chosen]
             else:
-                done += retire_periods(connection, entry, chosen, patience, problems)
+                done += retire_periods(connection, entry, chosen, timeout_s, problems)
         if done and not dry_run:
             risk.refresh(connection)
     if done or not (period or problems):
@@ -124,7 +124,7 @@ def retire_periods(
     connection: psycopg.Connection,
     entry: PartitionSet,
     chosen: list[Period],
-    patience: float,
+    timeout_s: float,
     problems: list[str],
 ) -> list[Retired]:
     """Retire each period that can be retired, and add the errors of the others to `problems`."""
@@ -132,7 +132,7 @@ def retire_periods(
     # `detaching.finish` has already reported a period that is still being detached.
     for period in (each for each in chosen if each.state != "detaching"):
         with maintenance.noting_failure(problems, maintenance.label(entry, period.lower_bound)):
-            done.append(retire_period(connection, entry, period, patience))
+            done.append(retire_period(connection, entry, period, timeout_s))
     return done
 
 
@@ -140,7 +140,7 @@ def retire_period(
     connection: psycopg.Connection,
     entry: PartitionSet,
     period: Period,
-    patience: float = detaching.PATIENCE,
+    timeout_s: float = detaching.TIMEOUT_S,
 ) -> Retired:
     """Archive a time partition if it needs that, and drop it. Resume where a killed run stopped."""
     label = maintenance.label(entry, period.lower_bound)
@@ -151,11 +151,11 @@ def retire_period(
     question = "select core.needs_archive(%s::regclass, %s, %s)"
     bounds = [entry.parent, period.lower_bound, period.upper_bound]
     if connection.execute(question, bounds).fetchone() == (False,):
-        return _delete(connection, entry, period, patience)
+        return _delete(connection, entry, period, timeout_s)
     with bar(f"Archiving {entry.name} {label}") as watch:
         kept = archive.current(connection, entry.parent, period.lower_bound, table)
         kept = kept or _archive(connection, entry, period, watch)
-        table, retired_by = _take_out(connection, entry, period, patience)
+        table, retired_by = _take_out(connection, entry, period, timeout_s)
         assert table is not None
         for _ in range(_ATTEMPTS):
             if _drop(connection, kept, table):
@@ -278,7 +278,7 @@ def _archive(
 
 
 def _take_out(
-    connection: psycopg.Connection, entry: PartitionSet, period: Period, patience: float
+    connection: psycopg.Connection, entry: PartitionSet, period: Period, timeout_s: float
 ) -> tuple[str | None, str]:
     """Remove a period from its partitioned table.
 
@@ -289,9 +289,9 @@ def _take_out(
     [(oid,)] = connection.execute("select %s::regclass::oid", [period.period])
     obstacle: str | None = "pg_partman or somebody else had already detached it"
     if period.state == "attached":
-        obstacle = partman_retention.retire(connection, entry, period.period, patience)
+        obstacle = partman_retention.retire(connection, entry, period.period, timeout_s)
         if obstacle:
-            detaching.detach(connection, entry, period.period, patience)
+            detaching.detach(connection, entry, period.period, timeout_s)
     # pg_partman may have moved the table to part_config.retention_schema.
     query = "select min(oid::regclass::text) from pg_class where oid = %s"
     [(table,)] = connection.execute(query, [oid])
@@ -301,13 +301,13 @@ def _take_out(
 
 
 def _delete(
-    connection: psycopg.Connection, entry: PartitionSet, period: Period, patience: float
+    connection: psycopg.Connection, entry: PartitionSet, period: Period, timeout_s: float
 ) -> Retired:
     """Retire a day of positions without an archive."""
     table = period.period
     assert table is not None
     ((rows,),) = connection.execute(f"select count(*) from {table}").fetchall()  # noqa: S608
-    table, retired_by = _take_out(connection, entry, period, patience)
+    table, retired_by = _take_out(connection, entry, period, timeout_s)
 
     def drop() -> None:
         connection.execute("select core.drop_positions(%s::regclass)", [table])

@@ -19,14 +19,14 @@ where datname = current_database() and xact_start < now() - make_interval(secs =
 """
 
 
-def build(connection: psycopg.Connection, patience: float) -> None:
+def build(connection: psycopg.Connection, timeout_s: float) -> None:
     """Build the missing indexes concurrently, because late positions may still arrive.
 
     `connection` must come from `maintenance.exclusive()`. Raises OperatorError if a build has
-    waited for an older transaction for `patience` seconds.
+    waited for an older transaction for `timeout_s` seconds.
     """
     deadline = time.monotonic() + _SECONDS
-    connection.execute(f"set lock_timeout = {round(patience * 1000)}")
+    connection.execute(f"set lock_timeout = {round(timeout_s * 1000)}")
     try:
         for definition, invalid in connection.execute(_MISSING).fetchall():
             if time.monotonic() > deadline:
@@ -35,10 +35,10 @@ def build(connection: psycopg.Connection, patience: float) -> None:
                 connection.execute(f"drop index concurrently {index}")
             connection.execute(f"create index concurrently {definition}")
     except psycopg.errors.LockNotAvailable as error:
-        [[pids]] = connection.execute(_OLD_TRANSACTIONS, [patience])
+        [[pids]] = connection.execute(_OLD_TRANSACTIONS, [timeout_s])
         raise OperatorError(
             f"a finished day of positions was not indexed, because a transaction lasted over "
-            f"{patience:g} s (process {pids or 'unknown'}). The next run tries again"
+            f"{timeout_s:g} s (process {pids or 'unknown'}). The next run tries again"
         ) from error
     finally:
         connection.execute("reset lock_timeout")

@@ -44,10 +44,10 @@ def migrate(
     as_json: AsJson = False,
     lock_timeout: Annotated[
         float, typer.Option(min=0.001, help="Seconds one attempt waits for a lock.")
-    ] = upgrade.Patience.lock_timeout,
+    ] = upgrade.RetryPolicy.lock_timeout,
     attempts: Annotated[
         int, typer.Option(min=1, help="Attempts for each migration before giving up.")
-    ] = upgrade.Patience.attempts,
+    ] = upgrade.RetryPolicy.attempts,
 ) -> None:
     """Apply the pending changes. `saferoute migrate status` lists them."""
     if context.invoked_subcommand:
@@ -68,8 +68,8 @@ def migrate(
         return
     values = settings()
     sources.create_database(values.admin_conninfo, values.database)
-    patience = upgrade.Patience(lock_timeout, attempts)
-    done = list(apply(values.admin_conninfo, phase, patience))
+    retry_policy = upgrade.RetryPolicy(lock_timeout, attempts)
+    done = list(apply(values.admin_conninfo, phase, retry_policy))
     has_warned = _warn_of_damage()
     if as_json:
         show([{"name": each.name, "seconds": round(each.seconds, 3)} for each in done], as_json)
@@ -127,12 +127,16 @@ def new(
 
 
 def apply(
-    conninfo: str, phase: str | None = None, patience: upgrade.Patience = upgrade.PATIENT
+    conninfo: str,
+    phase: str | None = None,
+    retry_policy: upgrade.RetryPolicy = upgrade.DEFAULT_RETRY_POLICY,
 ) -> Iterator[upgrade.Done]:
     """Apply the pending changes, and print each step's duration to standard error."""
     found = migrations.known()
     with _progress.status("Schema") as shown:
-        for done in upgrade.bring_up_to_date(conninfo, found, phase, patience, shown.update, _warn):
+        for done in upgrade.bring_up_to_date(
+            conninfo, found, phase, retry_policy, shown.update, _warn
+        ):
             _progress.print(f"[green]✓[/] {done.name} [dim]{done.seconds:.1f} s[/]")
             for warning in done.warnings:
                 _warn(warning)

@@ -41,7 +41,7 @@ def statements(
     found: list[Transaction] = []
     for steps in upgrade.group_by_transaction(upgrade.due(state, phase)):
         if steps[0].joins:
-            session = Session(connection, upgrade.PATIENT, lambda _: None)
+            session = Session(connection, upgrade.DEFAULT_RETRY_POLICY, lambda _: None)
             found += _of_switch(upgrade.switch_of(session, steps, state))
         else:
             found += _of_step(steps[0], state)

@@ -26,7 +26,7 @@ _T = TypeVar("_T")
 
 
 @dataclass(frozen=True)
-class Patience:
+class RetryPolicy:
     """How long a migration waits for locks: the seconds per attempt, and the number of attempts.
 
     Keep the timeout short: while a migration waits for a table's lock, queries that read the table
@@ -51,9 +51,9 @@ class Session:
     """Runs steps on a connection in autocommit, and collects their durations and warnings."""
 
     def __init__(
-        self, connection: psycopg.Connection, patience: Patience, on_progress: OnProgress
+        self, connection: psycopg.Connection, retry_policy: RetryPolicy, on_progress: OnProgress
     ) -> None:
-        self.connection, self.patience, self.on_progress = connection, patience, on_progress
+        self.connection, self.retry_policy, self.on_progress = connection, retry_policy, on_progress
         self.current = ""
         self._seconds: dict[str, float] = defaultdict(float)
         self._warnings: dict[str, list[str]] = defaultdict(list)
@@ -75,7 +75,7 @@ class Session:
         """Call `act`, and again after lock timeouts, with random pauses of up to `pause_s`."""
         return Retrying(
             retry=retry_if_exception_type(LOCK_ERRORS),
-            stop=stop_after_attempt(attempts or self.patience.attempts),
+            stop=stop_after_attempt(attempts or self.retry_policy.attempts),
             wait=wait_random(pause_s / 4, pause_s),
             before_sleep=lambda state: self.on_progress(
                 f"{self.current}: timed out waiting for a lock, attempt {state.attempt_number + 1}"
@@ -93,7 +93,7 @@ class Session:
                 sources.prepare(self.connection)
                 if next(earlier_attempts):
                     locks.hold_off_autovacuum(self.connection)
-                timeout_ms = round(self.patience.lock_timeout * 1000)
+                timeout_ms = round(self.retry_policy.lock_timeout * 1000)
                 self.connection.execute(f"set local lock_timeout = {timeout_ms}")
                 return act()
 

@@ -181,7 +181,7 @@ class Switch:
             sources.note(connection, self.changed)
             connection.execute("delete from core.installed_files where path ^@ 'migrations/'")
         if self.changed or rerun.postponed or self._of_phase("data"):
-            attempts = min(_GATE_ATTEMPTS, session.patience.attempts)
+            attempts = min(_GATE_ATTEMPTS, session.retry_policy.attempts)
             session.retry(partial(self._finish, rerun), attempts, pause_s=0.4)
         return rerun.indexes
 

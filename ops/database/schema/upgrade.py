@@ -19,12 +19,12 @@ from common.settings import sessions
 from ops.database.schema import drift, installed, migrations, ordering, queues, sources
 from ops.database.schema.blockers import MIGRATION_LOCK, Blockers
 from ops.database.schema.migrations import Applied, Migration
-from ops.database.schema.session import LOCK_ERRORS, Done, OnProgress, Patience, Session
+from ops.database.schema.session import LOCK_ERRORS, Done, OnProgress, RetryPolicy, Session
 from ops.database.schema.sources import Source
 from ops.database.schema.switch import Switch
 from ops.shared.errors import OperatorError
 
-__all__ = ["Done", "Patience"]
+__all__ = ["Done", "RetryPolicy"]
 PHASES = ("pre", "post")
 """The phases of a rolling deployment: `pre` runs before the new code starts serving, and `post`
 runs after the old code has stopped.
@@ -62,14 +62,14 @@ class Step:
     """The objects that the step defines in full or drops, such as `function core.geohash_box`."""
 
 
-PATIENT = Patience()
+DEFAULT_RETRY_POLICY = RetryPolicy()
 
 
 def bring_up_to_date(
     conninfo: str,
     found: Sequence[Migration],
     phase: str | None = None,
-    patience: Patience = PATIENT,
+    retry_policy: RetryPolicy = DEFAULT_RETRY_POLICY,
     on_progress: OnProgress = lambda _: None,
     on_wait: OnProgress = lambda _: None,
 ) -> Iterator[Done]:
@@ -102,7 +102,7 @@ def bring_up_to_date(
         if pending and (missing := drift.missing_tables(connection)):
             raise OperatorError(f"nothing was applied, because {drift.summary(missing)}")
         for steps in group_by_transaction(pending):
-            yield from _run(Session(connection, patience, on_progress), steps, state, blockers)
+            yield from _run(Session(connection, retry_policy, on_progress), steps, state, blockers)
         drift.ensure_record(connection, (source.text for source in sources.files()))
         if _has_role(connection, "saferoute_tasks"):
             on_progress("the queues")
@@ -217,7 +217,7 @@ def _run(session: Session, steps: Sequence[Step], state: State, blockers: Blocke
     except psycopg.Error as error:
         where = next(iter(getattr(error, "__notes__", [])), session.current or steps[0].name)
         raise OperatorError(
-            _failure_message(where, session.patience, error, blockers.last)
+            _failure_message(where, session.retry_policy, error, blockers.last)
         ) from error
     return [session.done(step.name) for step in steps]
 
@@ -246,10 +246,12 @@ def _apply(session: Session, steps: Sequence[Step], state: State) -> None:
     session.announce()
 
 
-def _failure_message(where: str, patience: Patience, error: psycopg.Error, blocker: str) -> str:
+def _failure_message(
+    where: str, retry_policy: RetryPolicy, error: psycopg.Error, blocker: str
+) -> str:
     what = error.diag.message_primary or str(error).strip().partition("\n")[0]
     if isinstance(error, LOCK_ERRORS):
-        what += f" ({patience.attempts} attempts of {patience.lock_timeout:g} s). "
+        what += f" ({retry_policy.attempts} attempts of {retry_policy.lock_timeout:g} s). "
         what += f"It waited for {blocker}" if blocker else "Find the blocker in pg_stat_activity"
     return (
         f"{where}: {what}. What has been committed remains applied. Fix the cause, then run "

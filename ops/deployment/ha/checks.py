@@ -12,7 +12,7 @@ from ops.deployment.ha.inventory import Host, Inventory
 from ops.shared.errors import OperatorError
 
 LEAST_MEMORY = 3 * 2**30
-PATIENCE_S = 20
+MAX_WAIT_S = 20
 """Seconds to wait for the programs of a killed supervisor to release their ports."""
 _BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus this.
 
@@ -35,7 +35,7 @@ def refuse_too_little_memory(inventory: Inventory) -> None:
 def refuse_taken_ports(inventory: Inventory, is_running: Callable[[Host], bool]) -> None:
     """Raise OperatorError if another program listens on a port that a stopped host will need."""
     there = namespaces.existing(inventory)
-    deadline = time.monotonic() + PATIENCE_S
+    deadline = time.monotonic() + MAX_WAIT_S
     for host in inventory.everyone:
         if host.name not in there or is_running(host):
             continue

@@ -107,11 +107,11 @@ def apply(choices: Choices) -> Profile:
 
 def _check_choices(profile: Profile, choices: Choices) -> None:
     if not profile.supervisor.runs:
-        refuse_taken_ports(profile.ports_of(profile.programs), patience=0)
+        refuse_taken_ports(profile.ports_of(profile.programs), wait_s=0)
     elif profile.public and (current := profile.gateway.configuration).exists():
         ports, text = profile.public.ports.items(), current.read_text()
         new = {name: port for name, port in ports if not re.search(rf"listen \S+:{port}\b", text)}
-        refuse_taken_ports(new, patience=0)
+        refuse_taken_ports(new, wait_s=0)
     restores = choices.from_backup is not None and not profile.primary.server.exists
     certificates.provide(profile)
     backups.try_destination(profile, choices.ssh_key, restores=restores)

@@ -92,7 +92,7 @@ def _extend(profile: Profile, port: int | None) -> tuple[Profile, Node]:
             f"Port {port} belongs to another program of this installation. Choose another --port."
         )
     else:
-        ports.refuse_taken_ports({"the new replica": port}, patience=0)
+        ports.refuse_taken_ports({"the new replica": port}, wait_s=0)
     numbers = [int(found) for name in servers if (found := name.removeprefix("replica")).isdigit()]
     name = f"replica{max([1, *numbers]) + 1}" if list(servers) != ["primary"] else "replica"
     extended = change_nodes({**servers, name: port})

@@ -230,12 +230,12 @@ def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
             supervisor.update(configuration)
     if supervisor.runs:
         down = {process.name for process in supervisor.processes() if not process.runs}
-        refuse_taken_ports(profile.ports_of(down), patience=0)
+        refuse_taken_ports(profile.ports_of(down), wait_s=0)
         return
     # Unless the installation is new, wait up to 5 s for its ports to become free, because the
     # programs of a killed supervisord may still be exiting.
     refuse_taken_ports(
-        profile.ports_of(profile.programs), patience=5 if profile.nodes[0].server.exists else 0
+        profile.ports_of(profile.programs), wait_s=5 if profile.nodes[0].server.exists else 0
     )
     supervisor.start(configuration, profile.variables, without=profile.settled)
 

@@ -66,11 +66,11 @@ class Web:
             response.stream = httpx.ByteStream(b"")
             return (read or as_json)(response)
 
-        return _patiently(url, attempt)
+        return _with_retries(url, attempt)
 
     def head(self, url: str) -> httpx.Response:
         """Return the response to a HEAD request, after following redirects."""
-        return _patiently(url, lambda: _checked(self._client.head(url, headers=_UNPACKED)))
+        return _with_retries(url, lambda: _checked(self._client.head(url, headers=_UNPACKED)))
 
     def download(self, url: str, target: Path, *, is_verified: bool = False) -> None:
         """Download a file, and resume it if the connection breaks.
@@ -94,7 +94,7 @@ class Web:
                 is_rest = response.status_code == httpx.codes.PARTIAL_CONTENT
                 _save(response, target, have if is_rest else 0)
 
-        _patiently(url, attempt)
+        _with_retries(url, attempt)
 
 
 _UNPACKED = {"Accept-Encoding": "identity"}  # Ranges and sizes must refer to the file itself.
@@ -192,7 +192,7 @@ def _save(response: httpx.Response, target: Path, have: int) -> None:
             bars.update(task, completed=file.tell() // 1000)
 
 
-def _patiently(url: str, attempt: Callable[[], _T]) -> _T:
+def _with_retries(url: str, attempt: Callable[[], _T]) -> _T:
     def pause(state: RetryCallState) -> float:
         asked = getattr(state.outcome and state.outcome.exception(), "pause_s", None)
         return FIRST_PAUSE_S * 2.0 ** (state.attempt_number - 1) if asked is None else asked

@@ -13,7 +13,7 @@ from tests.contract.clients.cast import Cast
 from tests.contract.clients.network import Network
 from tests.contract.story import new_id
 from tests.support.served_town import PASSWORD, Town
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 APPS = {
     "typescript": ("node", Path(__file__).with_name("app.mjs")),
@@ -51,7 +51,7 @@ class Phone:
     async def attempt(self, action: str, /, **given: object) -> Any:
         """Return the result of one of the app's actions, or `{"error": code}`."""
         self._app.stdin.write(json.dumps([action, given]).encode() + b"\n")
-        return json.loads(await asyncio.wait_for(self._app.stdout.readline(), PATIENCE_S))
+        return json.loads(await asyncio.wait_for(self._app.stdout.readline(), MAX_WAIT_S))
 
     async def do(self, action: str, /, **given: object) -> Any:
         result = await self.attempt(action, **given)
@@ -73,14 +73,14 @@ class Phone:
 
     async def has_tried(self, name: str, fault: str) -> None:
         """Wait until a request has met this fault."""
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             while (name, fault) not in self.network.log:
                 await asyncio.sleep(0.005)
 
     async def recover(self) -> None:
         """Repair the network, and send the queue without waiting for its next retry."""
         self.network.set()
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             while not await self.do("flush"):
                 await asyncio.sleep(0.01)
 

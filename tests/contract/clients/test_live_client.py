@@ -8,7 +8,7 @@ import httpx
 from saferoute_client import LiveClient, SafeRouteError
 from tests.contract.clients.cast import HERE, Cast
 from tests.contract.story import minutes_ago
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 
 async def test_it_outlives_failed_renewals_splits_a_backlog_and_shows_an_sos(cast: Cast) -> None:
@@ -24,7 +24,7 @@ async def test_it_outlives_failed_renewals_splits_a_backlog_and_shows_an_sos(cas
 
     points = [{**HERE, "recorded_at": minutes_ago(n / 600)} for n in range(2000)]
     url, walk = cast.town.api.url.replace("http", "ws") + "/live", cast.walk["journey_id"]
-    async with asyncio.timeout(PATIENCE_S), LiveClient(url, token=token) as live:
+    async with asyncio.timeout(MAX_WAIT_S), LiveClient(url, token=token) as live:
         result = await live.send_points(walk, [*points, HERE])
         assert result == {
             "accepted": 2000,

@@ -14,7 +14,7 @@ import pytest
 
 from saferoute_client import FileStorage, SafeRoute, SafeRouteError, SyncSafeRoute
 from tests.contract.clients.cast import HERE, TRIP, Cast
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 
 class Outage(httpx.AsyncHTTPTransport):
@@ -84,10 +84,10 @@ async def test_a_storage_that_is_bound_to_its_thread_is_still_used(cast: Cast) -
 async def test_the_synchronous_client_walks_inside_a_running_loop(cast: Cast) -> None:
     with SyncSafeRoute(cast.town.api.url, token=lambda: cast.token) as api:
         walk, states = api.start_walk(TRIP), SimpleQueue()
-        walk.received(timeout_s=PATIENCE_S)
+        walk.received(timeout_s=MAX_WAIT_S)
         walk.on_change = lambda: states.put(walk.state)
         walk.record(**HERE)
-        assert states.get(timeout=PATIENCE_S) == "active"
+        assert states.get(timeout=MAX_WAIT_S) == "active"
         alert = api.sos()
         assert (alert.state, next(api.live()).event) == ("active", "raised")
         alert.resolve()
@@ -117,7 +117,7 @@ def test_a_script_that_never_closes_its_client_still_sends_its_last_call(cast: C
         saferoute_client.SyncSafeRoute(sys.argv[1], token=sys.argv[2]).sos().resolve()
     """
     url = cast.town.api.url.replace("127.0.0.1", "localhost")
-    subprocess.run([sys.executable, "-c", script, url, cast.token], check=True, timeout=PATIENCE_S)
+    subprocess.run([sys.executable, "-c", script, url, cast.token], check=True, timeout=MAX_WAIT_S)
     assert [alert["state"] for alert in cast.call("my_alerts")] == ["resolved"]
 
 

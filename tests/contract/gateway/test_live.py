@@ -15,7 +15,7 @@ from tests.support.nginx import Front, running_gateway
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.serving import bearer, serve
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 
 @pytest.fixture(scope="module")
@@ -52,7 +52,7 @@ def greeted_by(front: Front, tokens: list[dict[str, str]]) -> list[int]:
     for token in tokens:
         names.append(f"watch-{uuid4()}")
         with connect(url, additional_headers={**token, "X-Request-Id": names[-1]}) as watcher:
-            assert '"hello"' in str(watcher.recv(PATIENCE_S))
+            assert '"hello"' in str(watcher.recv(MAX_WAIT_S))
     # Read the log only after all connections, because nginx flushes it once a second.
     lines = [front.logged(name) for name in names]
     assert {(line["path"], line["status"]) for line in lines} == {("/live", 101)}
@@ -82,7 +82,7 @@ def test_a_token_sent_as_a_websocket_subprotocol_is_accepted_and_not_logged(fron
     token = bearer(sub=str(uuid4()))["Authorization"].removeprefix("Bearer ")
     url, name = f"ws://127.0.0.1:{front.gateway.port}/live", {"X-Request-Id": "a-page"}
     with connect(url, subprotocols=["bearer", token], additional_headers=name) as watcher:  # type: ignore[list-item]
-        assert '"hello"' in str(watcher.recv(PATIENCE_S))
+        assert '"hello"' in str(watcher.recv(MAX_WAIT_S))
         assert watcher.subprotocol == "bearer"
     assert front.logged("a-page")["path"] == "/live"
     assert token[:20] not in front.gateway.access_log.read_text() + front.errors()

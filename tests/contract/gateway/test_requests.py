@@ -10,14 +10,14 @@ import pytest
 
 from tests.support.fronts import Answer, answers, read_all
 from tests.support.nginx import Front
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 SMUGGLED = b"GET /rpc/count_call HTTP/1.1\r\nHost: x\r\n\r\n"
 
 
 def exchange(front: Front, sent: bytes) -> list[Answer]:
     with socket.create_connection(
-        ("127.0.0.1", front.gateway.port), timeout=PATIENCE_S
+        ("127.0.0.1", front.gateway.port), timeout=MAX_WAIT_S
     ) as connected:
         connected.sendall(sent)
         connected.shutdown(socket.SHUT_WR)

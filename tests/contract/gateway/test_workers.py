@@ -12,7 +12,7 @@ from ops.servers import nginx
 from tests.contract.gateway.conftest import Apis
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 FILES = 256
 """The open files of a worker. A watcher takes two."""
@@ -28,7 +28,7 @@ def test_new_connections_avoid_a_worker_that_hangs(started: Apis, which: int) ->
         try:
             eventually(lambda: hung.status() == psutil.STATUS_STOPPED)
             for _ in range(10):
-                assert httpx.get(f"{front.url}/rpc/echo?words=x", timeout=PATIENCE_S).is_success
+                assert httpx.get(f"{front.url}/rpc/echo?words=x", timeout=MAX_WAIT_S).is_success
         finally:
             hung.resume()
 
@@ -43,7 +43,7 @@ def test_watchers_leave_room_for_calls(started: Apis, monkeypatch: pytest.Monkey
         ExitStack() as watchers,
     ):
         for _ in range(FILES // 2):
-            watcher = socket.create_connection(("127.0.0.1", front.gateway.port), PATIENCE_S)
+            watcher = socket.create_connection(("127.0.0.1", front.gateway.port), MAX_WAIT_S)
             watchers.enter_context(watcher).sendall(b"GET /live HTTP/1.1\r\nHost: a\r\n\r\n")
             assert client.get("/rpc/echo?words=x").is_success
         assert watcher.recv(12) == b"HTTP/1.1 429"
@@ -62,17 +62,17 @@ def test_a_killed_worker_leaves_nobody_locked_out(path: str, header: str) -> Non
     ):
 
         def call() -> socket.socket:
-            caller = socket.create_connection(("127.0.0.1", front.gateway.port), PATIENCE_S)
+            caller = socket.create_connection(("127.0.0.1", front.gateway.port), MAX_WAIT_S)
             request = f"GET {path} HTTP/1.1\r\nHost: a\r\n{header}\r\n"
             opened.enter_context(caller).sendall(request.encode())
             return caller
 
-        upstream.settimeout(PATIENCE_S)
+        upstream.settimeout(MAX_WAIT_S)
         call()
         opened.enter_context(upstream.accept()[0])
         assert call().recv(12) == b"HTTP/1.1 429"
         worker = psutil.Process(front.workers[0])
         worker.kill()
-        worker.wait(PATIENCE_S)
+        worker.wait(MAX_WAIT_S)
         caller = call()
-        assert select.select([upstream, caller], [], [], PATIENCE_S)[0] == [upstream]
+        assert select.select([upstream, caller], [], [], MAX_WAIT_S)[0] == [upstream]

@@ -20,7 +20,7 @@ from saferoute_client import Message
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import Api, bearer, database_to_serve, serve
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.support.walks import Walk, point, start
 
 # Adds an inbox entry, as the last step of raise_sos does. The entry is published only if the
@@ -99,7 +99,7 @@ class Client:
     def send(self, **frame: object) -> None:
         self.connection.send(json.dumps(frame))
 
-    def next(self, seconds: float = PATIENCE_S) -> dict[str, Any]:
+    def next(self, seconds: float = MAX_WAIT_S) -> dict[str, Any]:
         found: dict[str, Any] = json.loads(self.connection.recv(seconds))
         return found
 
@@ -117,7 +117,7 @@ class Client:
         assert answer["type"] == "subscribed", answer
         return self.next() if topic.startswith("journey:") else answer
 
-    def code(self, seconds: float = PATIENCE_S) -> int:
+    def code(self, seconds: float = MAX_WAIT_S) -> int:
         """Discard messages until the connection closes, and return the close code."""
         deadline = time.monotonic() + seconds
         try:
@@ -204,7 +204,7 @@ def join(town: Town) -> Iterator[Callable[..., Client]]:
                     ping_interval=None,
                     additional_headers=headers or (bearer(sub=person) if person else {}),
                     compression=None,
-                    open_timeout=PATIENCE_S,
+                    open_timeout=MAX_WAIT_S,
                     **options,
                 )
             )
@@ -226,7 +226,7 @@ def token(person: str, **claims: object) -> str:
 
 async def following(watched: AsyncIterator[Message], count: int) -> list[Message]:
     """Return the next `count` messages from the stream `watched`."""
-    async with asyncio.timeout(PATIENCE_S):
+    async with asyncio.timeout(MAX_WAIT_S):
         return [await anext(watched) for _ in range(count)]
 
 

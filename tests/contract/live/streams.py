@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 
 from tests.support.serving import Api
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 
 class Events:
@@ -21,7 +21,7 @@ class Events:
     def next(self) -> dict[str, str]:
         """Return the fields of the next event."""
         fields: dict[str, str] = {}
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + MAX_WAIT_S
         for line in self._lines:
             assert time.monotonic() < deadline, "The stream has sent only keep-alive comments."
             name, _, value = line.partition(": ")

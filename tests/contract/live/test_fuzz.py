@@ -21,7 +21,7 @@ from websockets.sync.client import connect
 from tests.contract.live.conftest import Client, Town, recent
 from tests.support.fuzzing import fuzz
 from tests.support.serving import Api, bearer
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.support.walks import Walk
 
 CODES = {1000, 1002, 1003, 1007, 1009, 4400, 4429}
@@ -135,7 +135,7 @@ def test_no_frame_reveals_another_users_data(
             word = scene.send_secret()
             connection.send('{"ping": "that is all"}')
             while not got or got[-1].get("ping") != "that is all":
-                got.append(json.loads(connection.recv(PATIENCE_S)))
+                got.append(json.loads(connection.recv(MAX_WAIT_S)))
         except ConnectionClosed as closed:
             end = closed.rcvd.code if closed.rcvd else 1006
             word = scene.send_secret()
@@ -183,7 +183,7 @@ def test_no_byte_stream_reveals_another_users_data(scene: Scene, wire: bytes) ->
     token = bearer(sub=scene.other.person)["Authorization"]
     key = base64.b64encode(os.urandom(16)).decode()
     got = b""
-    with socket.create_connection((address.hostname, address.port), PATIENCE_S) as raw:
+    with socket.create_connection((address.hostname, address.port), MAX_WAIT_S) as raw:
         raw.sendall(
             f"GET /live HTTP/1.1\r\nHost: x\r\nAuthorization: {token}\r\nUpgrade: websocket\r\n"
             f"Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: {key}\r\n\r\n"

@@ -14,7 +14,7 @@ from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town
 from tests.support.serving import database_to_serve, serve
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 TERMS, PRIVACY = "https://walks.example/terms?a=1&b=2", "https://walks.example/privacy"
 RECORD_SIGNALS = """
@@ -99,7 +99,7 @@ async def page(
     if not request.node.get_closest_marker("webgl"):
         await context.add_init_script(ONLY_2D)
     await context.add_init_script(STAY_OFFLINE)
-    context.set_default_timeout(PATIENCE_S * 1000)
+    context.set_default_timeout(MAX_WAIT_S * 1000)
     page = await context.new_page()
     asked: list[str] = []
     mistakes: list[str] = []

@@ -14,7 +14,7 @@ from api.endpoints.pages.console import CONSOLE, NAMES
 from ops.site import logo
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 NAME = '</script><b>"A&B\'s" $& \\ Walks'
 WIDTH = "image => image.decode().then(() => image.naturalWidth)"
@@ -79,7 +79,7 @@ async def test_a_notification_has_the_name_and_the_logo(phone: Phone, icons) -> 
     await browser.send("ServiceWorker.enable")
     push = {"origin": phone.url, "registrationId": "0", "data": json.dumps({"body": "News"})}
     await browser.send("ServiceWorker.deliverPushMessage", push)
-    title, icon = await asyncio.wait_for(worker.evaluate("globalThis.shown"), PATIENCE_S)
+    title, icon = await asyncio.wait_for(worker.evaluate("globalThis.shown"), MAX_WAIT_S)
     assert (title, httpx.get(phone.url + icon).content) == (NAME, icons[1])
 
 

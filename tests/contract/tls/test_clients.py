@@ -18,7 +18,7 @@ from websockets.asyncio.client import connect
 from tests.contract.tls.conftest import Town
 from tests.support.fronts import answers, read_all
 from tests.support.serving import Api, bearer
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 WAITING = "select 1 from pg_stat_activity where wait_event = 'PgSleep'"
 
@@ -48,7 +48,7 @@ def test_a_client_without_a_trusted_certificate_is_not_served(
         received = b""
         with (
             contextlib.suppress(ssl.SSLError, ConnectionError),
-            socket.create_connection(("127.0.0.1", port(served)), timeout=PATIENCE_S) as plain,
+            socket.create_connection(("127.0.0.1", port(served)), timeout=MAX_WAIT_S) as plain,
             strange.wrap_socket(plain, server_hostname="127.0.0.1") as client,
         ):
             client.sendall(b"GET /live HTTP/1.1\r\nHost: x\r\n\r\n")
@@ -61,7 +61,7 @@ def test_a_client_without_a_trusted_certificate_is_not_served(
 @pytest.mark.parametrize("served", ["api", "live"])
 def test_plaintext_requests_are_not_served(request: pytest.FixtureRequest, served: str) -> None:
     found = port(request.getfixturevalue(served))
-    with socket.create_connection(("127.0.0.1", found), timeout=PATIENCE_S) as client:
+    with socket.create_connection(("127.0.0.1", found), timeout=MAX_WAIT_S) as client:
         client.sendall(b"GET /live HTTP/1.1\r\nHost: x\r\n\r\n")
         assert b"HTTP" not in read_all(client)
 
@@ -80,7 +80,7 @@ def test_old_tls_is_refused(town: Town, api: Api) -> None:
 
 def test_an_oversized_header_gets_its_431_response_over_tls(town: Town, api: Api) -> None:
     with (
-        socket.create_connection(("127.0.0.1", port(api)), timeout=PATIENCE_S) as plain,
+        socket.create_connection(("127.0.0.1", port(api)), timeout=MAX_WAIT_S) as plain,
         town.context(town.good).wrap_socket(plain, server_hostname="127.0.0.1") as client,
     ):
         client.sendall(b"GET / HTTP/1.1\r\nHost: x\r\nX-Large: " + b"x" * 20_000 + b"\r\n\r\n")
@@ -110,6 +110,6 @@ async def test_watchers_can_subscribe(town: Town, live: Api) -> None:
         ssl=town.context(town.good),
         additional_headers=bearer(sub=person),
     ) as client:
-        assert json.loads(await asyncio.wait_for(client.recv(), PATIENCE_S))["type"] == "hello"
+        assert json.loads(await asyncio.wait_for(client.recv(), MAX_WAIT_S))["type"] == "hello"
         await client.send(json.dumps({"subscribe": f"user:{person}"}))
-        assert json.loads(await asyncio.wait_for(client.recv(), PATIENCE_S))["type"] == "subscribed"
+        assert json.loads(await asyncio.wait_for(client.recv(), MAX_WAIT_S))["type"] == "subscribed"

@@ -19,7 +19,7 @@ from tests.contract.live.conftest import NOTIFY
 from tests.contract.tls.conftest import Town
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import Api, bearer
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 
 @pytest.fixture(scope="module")
@@ -35,7 +35,7 @@ def pair(town: Town, nodes: TestCluster) -> Iterator[tuple[Api, Api]]:
 
 def test_plaintext_commands_get_no_reply(nodes: TestCluster) -> None:
     with (
-        socket.create_connection(("127.0.0.1", nodes.nodes[0].port), timeout=PATIENCE_S) as plain,
+        socket.create_connection(("127.0.0.1", nodes.nodes[0].port), timeout=MAX_WAIT_S) as plain,
         contextlib.suppress(ConnectionError),
     ):
         plain.sendall(b"PING\r\n")
@@ -52,10 +52,10 @@ async def test_rate_limits_and_publishing_work(
     async with connect(
         f"{live.url}/live", ssl=town.context(town.good), additional_headers=bearer(sub=person)
     ) as watcher:
-        assert json.loads(await asyncio.wait_for(watcher.recv(), PATIENCE_S))["type"] == "hello"
+        assert json.loads(await asyncio.wait_for(watcher.recv(), MAX_WAIT_S))["type"] == "hello"
         await watcher.send(json.dumps({"subscribe": f"user:{person}"}))
         assert (
-            json.loads(await asyncio.wait_for(watcher.recv(), PATIENCE_S))["type"] == "subscribed"
+            json.loads(await asyncio.wait_for(watcher.recv(), MAX_WAIT_S))["type"] == "subscribed"
         )
         for number in range(3):
             answer = client.post(
@@ -66,7 +66,7 @@ async def test_rate_limits_and_publishing_work(
             assert answer.status_code == 204
             assert "ratelimit" in answer.headers
             assert (
-                json.loads(await asyncio.wait_for(watcher.recv(), PATIENCE_S))["event"]
+                json.loads(await asyncio.wait_for(watcher.recv(), MAX_WAIT_S))["event"]
                 == f"event {number}"
             )
     for served in pair:

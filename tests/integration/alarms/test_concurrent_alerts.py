@@ -12,7 +12,7 @@ import pytest
 
 from tests.support.postgres import conninfo
 from tests.support.queries import authenticate
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 ZOE = UUID("00000000-0000-4000-8000-000000000001")
 MUM = UUID("00000000-0000-4000-8000-000000000002")
@@ -72,7 +72,7 @@ def test_an_uncommitted_inbox_entry_blocks_later_entries_in_the_same_inbox(
             while town.execute(waiting).fetchone() != (1,):
                 assert not raised.done(), "the second took a number before the first was seen"
             assert entries(poller, 0) == []
-        raised.result(PATIENCE_S)
+        raised.result(MAX_WAIT_S)
         assert entries(poller, 0) == [1, 2]
 
 
@@ -99,7 +99,7 @@ def test_a_poller_misses_no_entry_of_many_writers(town: psycopg.Connection) -> N
         polled = threads.submit(poll)
         list(threads.map(write, WALKERS))
         is_over.set()
-        assert polled.result(PATIENCE_S) == list(range(1, each * len(WALKERS) + 1))
+        assert polled.result(MAX_WAIT_S) == list(range(1, each * len(WALKERS) + 1))
 
 
 def test_simultaneous_sos_calls_of_mutual_contacts_do_not_deadlock(

@@ -21,7 +21,7 @@ from common.settings import Settings
 from tests.support.plain_redis import PASSWORD, connect, plain_redis
 from tests.support.ports import free_port
 from tests.support.redis_cluster import wait_until_up
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from worker.jobs import masters
 
 
@@ -69,7 +69,7 @@ async def test_a_full_redis_is_named_in_the_log_and_as_an_obstacle_to_signing_in
             sign_in = SignIn(settings, SimpleNamespace(is_ready=True), client, servers)
 
             async def obstacles_once(*, is_full):
-                async with asyncio.timeout(PATIENCE_S):
+                async with asyncio.timeout(MAX_WAIT_S):
                     while bool(sign_in.obstacles()) != is_full:
                         client.look_again()
                         await asyncio.sleep(0.02)
@@ -101,7 +101,7 @@ async def assert_everything_works(client):
     )
     subscriber.open()
     try:
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             while (answer := pipeline.send("key", ("GET", "key"))) is None:
                 await asyncio.sleep(0.01)
             assert await answer == b"yes"
@@ -137,7 +137,7 @@ async def test_the_client_connects_after_a_late_start_and_after_a_restart(tmp_pa
         for _ in range(2):
             with pytest.raises(RedisGoneError):
                 await client.get("key")
-            async with asyncio.timeout(PATIENCE_S):
+            async with asyncio.timeout(MAX_WAIT_S):
                 while client.is_up:
                     await asyncio.sleep(0.01)
             with plain_redis(tmp_path, port=port):
@@ -196,7 +196,7 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
                 hurried.setattr("api.shared.redis_pipeline.BUDGET_S", 0.05)
                 with paused(before["process_id"]):
                     client.look_again()
-                    async with asyncio.timeout(PATIENCE_S):
+                    async with asyncio.timeout(MAX_WAIT_S):
                         while client.is_up:
                             await asyncio.sleep(0.01)
                     for _ in range(30):

@@ -15,7 +15,7 @@ from common.redis.client import BUDGET_S, Redis, RedisGoneError
 from ops.servers.redis_cluster import OPTIONS
 from tests.support.migration import Migration, growing
 from tests.support.redis_cluster import TestCluster, client_of, start_cluster, wait_until_up
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 LONGEST_S = 0.15
 """The time allowed for a call, not counting stalls of the whole event loop."""
@@ -301,7 +301,7 @@ async def test_nothing_that_was_published_is_missed_while_a_slot_is_moved(
     lines = RedisPipeline(client)
     subscriber.open()
     subscriber.listen(b"{moved}:channel")
-    async with asyncio.timeout(PATIENCE_S):
+    async with asyncio.timeout(MAX_WAIT_S):
         try:
             await heard.get()
             migration.begin()

@@ -13,7 +13,7 @@ from common.system.paths import REPOSITORY
 from ops.deployment.install import checks
 from tests.support.plain_redis import PASSWORD, connect, plain_redis
 from tests.support.ports import free_port
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 
 PROBED = {
     command.split()[0]
@@ -74,7 +74,7 @@ async def test_a_refusal_is_an_outage_until_the_command_is_allowed(tmp_path, mon
         monkeypatch.setattr(f"common.redis.client.{name}", 5)
 
     async def until(*, is_refusing):
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             while bool(client.refusing.sentences) != is_refusing:
                 client.look_again()
                 await asyncio.sleep(0.02)

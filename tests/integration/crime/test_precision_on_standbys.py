@@ -19,7 +19,7 @@ def test_a_standby_that_an_analyst_holds_back_is_named(
     with maintenance_of(db, tmp_path), psycopg.connect(standby.conninfo(db.info.dbname)) as analyst:
         analyst.execute("select count(*) from analytics.crimes")
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(standbys, "_PATIENCE_S", 0.5)
+            patch.setattr(standbys, "_MAX_WAIT_S", 0.5)
             with pytest.raises(OperatorError, match="show the crimes as before: standby"):
                 precision.set_rule(precision.Level.AREA, "town")
         analyst.rollback()

@@ -9,7 +9,7 @@ from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
 from tests.support import alert_calls
 from tests.support.command import owners_environment, saferoute_here
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.support.workers import Workers, wait_until
 
 STATES = "select status from core.outbound_messages"
@@ -21,7 +21,7 @@ def stand_ins() -> Iterator[StandIns]:
         yield found
 
 
-def send(workers: Workers, address: str, wait_s: float = PATIENCE_S) -> tuple[int, str]:
+def send(workers: Workers, address: str, wait_s: float = MAX_WAIT_S) -> tuple[int, str]:
     """Run the command, and return its exit code and output."""
     words = ("messages", "test", "--to", address, "--wait", wait_s)
     done = saferoute_here(*words, **owners_environment(workers.db))

@@ -28,7 +28,7 @@ from tests.support.postgres import Primary, conninfo, wait_for_replay
 from tests.support.queries import authenticate
 from tests.support.redis_cluster import TestCluster
 from tests.support.threads import in_background
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 pytestmark = pytest.mark.xdist_group("people")
 
@@ -155,7 +155,7 @@ def test_erasure_stops_the_persons_concurrent_uploads_and_leaves_no_points(town:
         "select journey_id from core.journeys where user_id = %s and started_at >= %s",
         [ANNA, day(1)],
     ).fetchone()
-    under_way = threading.Barrier(5, timeout=PATIENCE_S)
+    under_way = threading.Barrier(5, timeout=MAX_WAIT_S)
     ends: list[str | None] = []
 
     def upload(number: int) -> None:
@@ -214,7 +214,7 @@ def test_erasure_ends_sessions_and_stays_unfinished_while_redis_is_unreachable(
     with redis_cluster.master_of(sessions).connect(redis_cluster.password) as redis:
         redis.hset(sessions, "her phone", "{}")
         with monkeypatch.context() as patch:
-            patch.setattr("ops.people.sessions._PATIENCE_S", 0)
+            patch.setattr("ops.people.sessions._MAX_WAIT_S", 0)
             done = town.run("erase", ANNA, "--yes", SAFEROUTE_REDIS_HOSTS="127.0.0.1:1")
         assert_refused(done, "sessions", "run the command again")
         assert town.left() == 0

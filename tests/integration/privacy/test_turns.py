@@ -229,7 +229,7 @@ def test_only_finished_days_are_indexed_by_walker_and_an_interrupted_build_is_re
     other.execute("set transaction isolation level repeatable read; select 1")
     complaint = f"not indexed.* {other.info.backend_pid}"
     with maintenance.exclusive() as owner, pytest.raises(OperatorError, match=complaint):
-        walker_indexes.build(owner, patience=0.1)
+        walker_indexes.build(owner, timeout_s=0.1)
     other.rollback()
 
     assert saferoute_here("partitions", "maintain").returncode == 0

@@ -16,7 +16,7 @@ from api.streams.metrics import READINGS
 from common.settings import Settings
 from tests.support.postgres import TEMPLATE, conninfo, installed_server, standby_of, wait_for_replay
 from tests.support.serving import SECRET, bearer, database_to_serve
-from tests.support.waiting import PATIENCE_S, eventually
+from tests.support.waiting import MAX_WAIT_S, eventually
 from tests.support.walks import Walk, start
 
 REVOKE = "update core.journey_shares set revoked_at = now() where journey_id = {walk}"
@@ -105,7 +105,7 @@ class Gateway:
         await self.live.ledger.catch_up()
 
     async def poll_until(self, is_done):
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             while not is_done():
                 await self.live.ledger.poll()
                 await asyncio.sleep(0.05)

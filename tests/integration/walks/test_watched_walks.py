@@ -17,7 +17,7 @@ from tests.support.postgres import Primary
 from tests.support.queries import scalar
 from tests.support.threads import run_together
 from tests.support.traces import ON_FOOT, WALKS, Position, fixes_of, point
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 WALKER = "00000000-0000-4000-8000-000000000001"
 NOW = datetime.datetime.now(datetime.UTC).replace(microsecond=0)
@@ -200,7 +200,7 @@ def test_concurrent_sweeps_handle_each_walk_once(
         try:
             with psycopg.connect(primary.conninfo(db.info.dbname), autocommit=True) as other:
                 for moment in moments:
-                    together.wait(PATIENCE_S)
+                    together.wait(MAX_WAIT_S)
                     sweep(other, moment)
         except BaseException as error:
             failed.append(error)

@@ -21,13 +21,13 @@ def hold(note: str, until: str) -> None:
         time.sleep(0.05)
 
 
-@database.patient
+@database.retry_on_disconnect
 def _record(note: str) -> None:
     with database._pool().connection() as connection:
         connection.execute("insert into probes (note) values (%s)", [note])
 
 
-@database.patient
+@database.retry_on_disconnect
 def _is_recorded(note: str) -> bool:
     with database._pool().connection() as connection:
         return connection.execute("select from probes where note = %s", [note]).rowcount > 0

@@ -16,7 +16,7 @@ from ops.servers import redis_cluster
 from tests.support import alert_calls
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.support.workers import Workers, end_sessions, wait_until
 from worker.app import transport_options
 from worker.runtime.schedule import LIFETIME
@@ -36,7 +36,7 @@ def test_tasks_run_once_they_are_committed_and_not_when_rolled_back(workers: Wor
     process = workers.start("alarm", PROBE)
     wait_until(lambda: len(workers.probes()) >= 25)
     process.send_signal(signal.SIGTERM)
-    assert process.wait(PATIENCE_S) == 0
+    assert process.wait(MAX_WAIT_S) == 0
     assert sorted(map(int, workers.probes())) == list(range(0, 50, 2))
     assert workers.db.execute("select count(*) from pgmq.q_alarm").fetchone() == (0,)
 

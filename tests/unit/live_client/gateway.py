@@ -8,7 +8,7 @@ from contextlib import aclosing, asynccontextmanager
 from websockets.asyncio.server import ServerConnection, serve
 
 from saferoute_client import LiveClient
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 USER = "user:00000000-0000-4000-8000-000000000001"
 JOURNEY = "journey:00000000-0000-7000-8000-000000000001"
@@ -52,7 +52,7 @@ async def subscription(connection: ServerConnection) -> dict:
 
 async def take(live: LiveClient, count: int, *topics: str, **how) -> list:
     messages: list = []
-    async with asyncio.timeout(PATIENCE_S), aclosing(live.watch(*topics, **how)) as watched:
+    async with asyncio.timeout(MAX_WAIT_S), aclosing(live.watch(*topics, **how)) as watched:
         async for message in watched:
             messages.append(message)
             if len(messages) == count:

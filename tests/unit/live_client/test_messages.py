@@ -8,7 +8,7 @@ from datetime import datetime
 from websockets.asyncio.server import ServerConnection
 
 from saferoute_client import Alert, LiveClient, Position, Reminder, Snapshot, State
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.unit.live_client.gateway import (
     AT,
     JOURNEY,
@@ -92,7 +92,7 @@ async def test_a_position_older_than_the_last_position_is_dropped_but_a_state_ch
 async def read_slowly(live: LiveClient, count: int) -> list[int]:
     """Return the `seq` of `count` alerts, pausing after the first until all have been sent."""
     shown: list[int] = []
-    async with asyncio.timeout(PATIENCE_S), aclosing(live.watch(USER)) as watched:
+    async with asyncio.timeout(MAX_WAIT_S), aclosing(live.watch(USER)) as watched:
         async for message in watched:
             if not shown:
                 await live.send_points("j", [])

@@ -6,7 +6,7 @@ import pytest
 from websockets.asyncio.server import ServerConnection
 
 from saferoute_client import LiveClient, LiveError, RefusedError
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 from tests.unit.live_client.gateway import answer, gateway, heard, say
 
 
@@ -41,7 +41,7 @@ async def test_points_without_an_answer_are_sent_again():
         await connection.wait_closed()
 
     async with gateway(first, second) as url, LiveClient(url, token="t") as live:
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             await live.send_points("j", [{"lon": 1}])
     assert sent[0] == sent[1]
 
@@ -60,7 +60,7 @@ async def test_an_ack_is_resent_after_a_reconnect():
 
     async with gateway(first, second) as url, LiveClient(url, token="t") as live:
         await live.ack(7)
-        async with asyncio.timeout(PATIENCE_S):
+        async with asyncio.timeout(MAX_WAIT_S):
             await live.send_points("j", [])
     assert acks == [{"ack": 7}, {"ack": 7}]
 

@@ -6,7 +6,7 @@ from uuid import uuid4
 
 from tests.support import leftovers
 from tests.support.postgres import RUN_FOLDER
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import MAX_WAIT_S
 
 
 def test_only_the_processes_of_the_ended_run_are_killed(tmp_path):
@@ -19,5 +19,5 @@ def test_only_the_processes_of_the_ended_run_are_killed(tmp_path):
     ):
         left.stdout.readline()
         leftovers.remove(folder)
-        assert (left.wait(PATIENCE_S), other.poll()) == (-signal.SIGKILL, None)
+        assert (left.wait(MAX_WAIT_S), other.poll()) == (-signal.SIGKILL, None)
     assert not folder.exists()
