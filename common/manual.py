@@ -3,13 +3,10 @@
 import itertools
 import posixpath
 import re
-import tomllib
 from collections import Counter
 from collections.abc import Callable, Sequence
-from functools import cache
 from hashlib import sha256
 from html import escape
-from typing import Any
 
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
@@ -42,12 +39,6 @@ def digest() -> str:
     return sha256(b"".join((FILES / source).read_bytes() for source in sources())).hexdigest()
 
 
-@cache
-def moved() -> dict[str, Any]:
-    """Return the released pages and anchors that have other names now."""
-    return tomllib.loads((FILES / "docs" / "moved.toml").read_text())
-
-
 def address(path: str) -> str:
     """Return the address below `/manual/` of a file of the repository."""
     return as_html(path.removeprefix("docs/") if path.startswith("docs/") else f"repository/{path}")
@@ -59,9 +50,8 @@ def as_html(name: str) -> str:
 
 
 def parse(page: str) -> list[Token]:
-    """Parse a page. Headings get the same anchors as on GitHub, and keep their released ones."""
+    """Parse a page. Headings get the same anchors as on GitHub."""
     tokens = _MARKDOWN.parse((FILES / page).read_text())
-    renamed = moved()["anchors"].get(address(page).removesuffix(".html"), {})
     seen: Counter[str] = Counter()
     for token, inline in itertools.pairwise(tokens):
         if token.type == "heading_open":
@@ -69,9 +59,6 @@ def parse(page: str) -> list[Token]:
             anchor = words.replace(" ", "-") + (f"-{seen[words]}" if seen[words] else "")
             seen[words] += 1
             token.attrSet("id", anchor)
-            spans = (f'<span id="{old}"></span>' for old, new in renamed.items() if new == anchor)
-            marker = Token("html_inline", "", 0, content="".join(spans))
-            inline.children = [marker, *(inline.children or [])]
     return tokens
 
 

@@ -98,7 +98,6 @@ def test_an_incident_is_moderated(app: httpx.Client, database: psycopg.Connectio
 
 
 def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Client) -> None:
-    # Earlier releases linked to the pages with the .md suffix.
     shown = client.get("/manual/how-to/look-after-replicas.md")
     assert shown.status_code == 200
     assert "default-src 'none'" in shown.headers["content-security-policy"]

@@ -1,4 +1,4 @@
-"""Every link of the manual leads somewhere, and so does every address that a release has served."""
+"""Every link of the manual leads somewhere, and so does every address that a message names."""
 
 import re
 import shutil
@@ -13,12 +13,8 @@ import pytest
 
 from common import manual
 from common.system.paths import REPOSITORY
-from tests.migration.releases import RELEASES, code_of
 
 BROWSER = {"accept": "text/html,*/*;q=0.8"}
-WITH_MANUAL = list(RELEASES)[1:]
-WITH_KEPT_ANCHORS = list(RELEASES)[3:]
-"""The pages of earlier releases were rewritten, so a former anchor opens the top of its page."""
 
 
 @pytest.fixture(params=["site", "plain"])
@@ -51,26 +47,10 @@ def test_all_links_from_the_front_page_onwards_lead_somewhere(client: httpx.Clie
     assert {front + manual.address(name) for name in (*expected, "CHANGELOG.md")} <= set(pages)
 
 
-@pytest.mark.outside
-@pytest.mark.parametrize("release", WITH_MANUAL)
-@pytest.mark.parametrize("kind", ["site", "plain"])
-def test_released_addresses_keep_working(
-    kind: str, release: str, request: pytest.FixtureRequest
-) -> None:
-    docs, lost = code_of(release) / "docs", []  # A shallow clone skips here, before the build.
-    client = request.getfixturevalue(kind)
-    assert (docs / "how-to").exists()
-    for file in sorted(docs.rglob("*.md")):
-        name = str(file.relative_to(docs).with_suffix(""))
-        assert "<h1" in html(client, name)
-        assert html(client, f"{name}.md") == html(client, name)
-        assert html(client, manual.as_html(f"{name}.md")) == html(client, name)
-        prose = re.sub(r"(?ms)^ *```.*?^ *```", "", file.read_text())
-        for heading in re.findall(r"(?m)^##+ (.*)", prose) if release in WITH_KEPT_ANCHORS else ():
-            anchor = re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
-            if f'id="{anchor}"' not in html(client, name):
-                lost.append(f"{name}#{anchor}")
-    assert not lost, f"add these to docs/moved.toml: {lost}"
+def test_a_page_opens_with_any_ending(client: httpx.Client) -> None:
+    page = html(client, "how-to/upgrade")
+    assert "<h1" in page
+    assert html(client, "how-to/upgrade.md") == html(client, "how-to/upgrade.html") == page
 
 
 @pytest.mark.parametrize(
@@ -82,11 +62,6 @@ def test_a_mistyped_address_offers_the_page_that_was_meant(client: httpx.Client,
     front, nearest, *_ = re.findall('href="(.*?)"', answer.text)
     assert urljoin(str(answer.url), front) == client.base_url
     assert html(client, urljoin(str(answer.url), nearest)) == html(client, "how-to/upgrade")
-
-
-@pytest.mark.usefixtures("site")
-def test_a_moved_page_redirects_on_any_web_server() -> None:
-    assert "url=../how-to/upgrade.html" in (manual.SITE / "how-to/roll.html").read_text()
 
 
 def test_the_steps_of_a_reader_lead_to_each_other(site: httpx.Client) -> None:
@@ -127,7 +102,6 @@ def test_a_broken_link_fails_the_build(tmp_path: Path) -> None:
         shutil.copytree(REPOSITORY / folder, tmp_path / folder)
     (tmp_path / "pyproject.toml").touch()
     (tmp_path / "docs").mkdir()
-    (tmp_path / "docs/moved.toml").write_text("[anchors]")
     (tmp_path / "docs/contents.md").write_text("# All pages")
     (tmp_path / "docs/README.md").write_text(
         '# Top\n[fine](#top) [a](gone.md) [b](#gone) <img src="gone.png"> [c](../..)'

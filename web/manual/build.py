@@ -27,10 +27,6 @@ def build(work: Path) -> None:
     _run(
         work, "pagefind", "--site", "site", "--keep-index-url", "--exclude-selectors", ".headerlink"
     )
-    # The API redirects moved pages itself. Other web servers need these files.
-    for old, new in manual.moved()["pages"].items():
-        redirect = f'<!doctype html><meta http-equiv="refresh" content="0; url=../{new}.html">'
-        (work / "site" / f"{old}.html").write_text(redirect)
     (work / "site" / manual.STAMP).write_text(digest)
     if manual.SITE.exists():
         manual.SITE.rename(work / "former")

@@ -14,7 +14,7 @@ from html import escape
 from pathlib import Path
 
 from starlette.requests import Request
-from starlette.responses import RedirectResponse, Response
+from starlette.responses import Response
 from starlette.routing import Route
 
 from api.endpoints.pages.files import TYPES
@@ -53,8 +53,6 @@ def manual(site: Path = pages.SITE) -> Route:
     # Starlette runs a plain function in a thread, so reading and compressing block no other call.
     def answer(request: Request) -> Response:
         name = request.path_params["name"] or "README"
-        if page := pages.moved()["pages"].get(re.sub(r"\.(md|html)$", "", name)):
-            return RedirectResponse(f"../{page}", 301)
         try:
             built_at = (site / pages.STAMP).stat().st_mtime
         except OSError:
