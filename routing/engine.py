@@ -289,8 +289,7 @@ def _search_area(
 
 def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip | None:
     """Translate a request to link indexes. Return None if it names an unknown edge."""
-    # core.engine_question explains the 0.
-    avoided = frozenset(filter(None, asked["avoided"]))
+    avoided = frozenset(asked["avoided"])
     near = asked.get("near_pieces") or ()
     edges = asked["edge_ids"] + [piece["edge_id"] for piece in near]
     known = network.links.edge_id

@@ -299,7 +299,6 @@ _CONTACT: dict[str, Arguments] = {
         "p_text": "OK",
         "p_reply_id": w.address("Joe"),
     },
-    "tasks.withdraw_by_reply": lambda w, d: {"p_number": w.address("Joe"), "p_text": "STOP"},
     "tasks.note_keypress": lambda w, d: {
         "p_delivery_id": w.delivery("Mum", "voice"),
         "p_digits": "1",

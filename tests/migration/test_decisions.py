@@ -36,15 +36,13 @@ def test_decisions_from_before_the_upgrade_outlive_a_restore(cluster_directory):
             db.execute("select ops.close_account(gen_random_uuid())")
             list(bring_up_to_date(live, known()))
             db.execute("delete from core.notification_endpoints; delete from core.contacts")
-            kept = db.execute("select core.what_outlives_a_restore(%s)::text", [moment]).fetchone()
+            save = "select jsonb_agg(b)::text from core.changes_since(%s) as b"
+            kept = db.execute(save, [moment]).fetchone()
         expected = (["Jo invited", "Mum withdrawn"], "cancelled", 1, ["https://hooks.example/hers"])
         with psycopg.connect(restored, autocommit=True) as db:
-            with db.transaction(force_rollback=True):  # The operator goes back to that version.
-                db.execute("select core.carry_over(%s)", kept)
-                assert db.execute(FOUND).fetchone()[:3] == expected[:3]
             list(bring_up_to_date(restored, known()))
             with db.transaction():
-                batches = "select jsonb_array_elements(%s::jsonb -> 'batches')"
+                batches = "select jsonb_array_elements(%s::jsonb)"
                 db.execute(f"declare batches cursor for {batches}", kept)
                 db.execute("select core.replay('batches')")
             assert db.execute(FOUND).fetchone() == expected

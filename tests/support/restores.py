@@ -53,7 +53,7 @@ class World:
         with self.db.transaction(force_rollback=True):
             yield
             self.db.execute("set role saferoute_owner")
-            self.kept = self.one("select core.what_outlives_a_restore(%s)", moment)
+            self.kept = self.one("select tests.saved_changes(%s)", moment)
         self.carry_over()
 
     @contextmanager

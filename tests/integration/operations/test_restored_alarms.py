@@ -290,7 +290,7 @@ def test_one_unusable_alert_does_not_cost_another(world):
 
 
 def test_going_too_far_back_and_then_to_a_later_moment_loses_nothing(world):
-    save = "select core.what_outlives_a_restore(now())"
+    save = "select tests.saved_changes(now())"
     world.one(PEOPLE)
     with world.db.transaction(force_rollback=True):
         world.zoe(HOOK, *WALK, SOS)

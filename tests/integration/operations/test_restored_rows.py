@@ -239,7 +239,7 @@ def test_the_plan_does_not_call_a_migration_manual(world, capsys):
     plan = Plan(world.one("select clock_timestamp()"), ())
     world.db.execute(MIGRATE.format(WRONG_NUMBER))
     world.db.execute("update core.watches set note = 'wrong'")
-    for batch in world.one("select core.what_outlives_a_restore(%s)", plan.moment)["batches"][1:]:
+    for batch in world.one("select tests.saved_changes(%s)", plan.moment)[1:]:
         plan.add(batch)
     plan.show()
     said = capsys.readouterr().out
@@ -252,7 +252,7 @@ def test_a_migration_that_runs_again_after_a_restore_is_not_undone(world):
     with world.db.transaction(force_rollback=True):
         world.zoe(SOS)
         world.db.execute(migration)
-        world.kept = world.one("select core.what_outlives_a_restore(now())")
+        world.kept = world.one("select tests.saved_changes(now())")
     world.db.execute(migration)
     world.carry_over()
     assert world.one("select time_zone from core.alerts") == "Europe/Paris"

@@ -82,11 +82,11 @@ def test_the_rows_are_those_of_the_moment_and_what_people_did_since(shared_db, t
             with db.transaction(force_rollback=True):
                 damage(db, table, how)
                 db.execute("set role saferoute_owner")
-                saved[table] = world.one("select core.what_outlives_a_restore(%s)::text", moment)
+                saved[table] = world.one("select tests.saved_changes(%s)::text", moment)
 
     for table, kept in saved.items():
         plan = Plan(moment, ())
-        for batch in json.loads(kept)["batches"][1:]:
+        for batch in json.loads(kept)[1:]:
             plan.add(batch)
         manual = [m for m in plan.manual if m["changed_at"] > moment.isoformat()]
         own = {table} - {*carried, "decisions", "live_changes"}

@@ -148,7 +148,7 @@ def test_a_restore_to_an_earlier_moment_keeps_all_three(db, site, tmp_path: Path
     site("logo", tmp_path / "logo.png")
     chosen = site("sign-ups", "limited", "example.edu").stdout, stored_logo(db)
     with maintenance.connect() as owner:
-        [(world.kept,)] = owner.execute("select core.what_outlives_a_restore(%s)", [moment])
+        [(world.kept,)] = owner.execute("select tests.saved_changes(%s)", [moment])
     db.execute("truncate core.branding, core.sign_ups, core.decisions")
     db.execute("insert into core.branding default values")
     db.execute("insert into core.sign_ups default values")

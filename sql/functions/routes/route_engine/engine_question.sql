@@ -12,10 +12,6 @@ begin
                 p_trip.city_id, p_trip.depart_at, core.likely_duration(p_trip.straight_m, p_trip.speed_mps)) as w
         );
     end if;
-    -- An engine of an earlier release would ignore these needs. It knows no edge 0, so it leaves the search to SQL.
-    if p_trip.is_step_free or p_trip.kept_away is not null then
-        p_trip.avoided := p_trip.avoided || 0::bigint;
-    end if;
     return to_jsonb(p_trip) || v_closed || (
         select jsonb_build_object(
             'version', v.version,

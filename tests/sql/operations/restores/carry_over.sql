@@ -63,7 +63,7 @@ values (
 update core.partition_archives set superseded_by = 8
 where archive_id = 7;
 set local role saferoute_owner;
-create temporary table kept as select core.what_outlives_a_restore(now() - interval '1 minute') as kept;
+create temporary table kept as select tests.saved_changes(now() - interval '1 minute') as kept;
 reset role;
 
 -- Simulate the restore.

@@ -164,7 +164,7 @@ declare
     v_kept jsonb;
 begin
     perform auth.end_all_access(pg_temp.zoe(), null, pg_temp.hash(), '$argon2id$hers', '+442079460100', '{}');
-    v_kept := core.what_outlives_a_restore(now());
+    v_kept := tests.saved_changes(now());
     raise sqlstate 'ZZ001'; -- Roll back, as the restore does.
 exception when sqlstate 'ZZ001' then
     perform tests.carry_over(v_kept);

@@ -7,8 +7,8 @@ create function pg_temp.after(p_text text, p_sender text default '+15005550006')
 declare
     v_silent boolean;
 begin
-    set local role authenticator;
-    v_silent := tasks.withdraw_by_reply('+442079460123', p_text, p_sender);
+    set local role saferoute_tasks;
+    v_silent := core.withdraw_by_reply('+442079460123', p_text, p_sender);
     perform tests.zoe();
     return (
         select concat_ws(' ', c ->> 'state', case when (c ->> 'texts_blocked')::boolean then 'blocked' end, case when v_silent then 'silent' end)

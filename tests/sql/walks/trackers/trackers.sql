@@ -84,7 +84,7 @@ select is(cardinality(pg_temp.confirmations()), 3, 'the walker gets a confirmati
 select api.remove_tracker(tests.id(1));
 select is(pg_temp.sos('0'), null, 'a revoked key raises no SOS');
 reset role;
-select set_config('test.kept', core.what_outlives_a_restore(now())::text, true);
+select set_config('test.kept', tests.saved_changes(now())::text, true);
 update core.trackers set digest = pg_temp.digest(), revoked_at = null
 where tracker_id = tests.id(1);
 delete from core.decisions;
