@@ -264,9 +264,6 @@ def test_the_endpoint_takes_the_same_arguments_as_safe_routes(
 ) -> None:
     whole = caller.post(PATH, json=trip).json()
     assert caller.get(PATH, params=trip).json() == whole
-    at = {**trip, "at": AT}
-    del at["depart_at"]
-    assert caller.post(PATH, json=at).json() == whole
     assert labels(caller.post(PATH, json={**trip, "aversions": [0]})) == [
         "shortest",
         "alternative 1",
@@ -282,7 +279,6 @@ def test_the_endpoint_takes_the_same_arguments_as_safe_routes(
         ({"to_lat": 60}, "SR013"),
         ({"depart_at": "2020-06-01T22:30"}, "SR101"),
         ({"by": 1}, "PGRST202"),
-        ({"at": AT}, "PGRST202"),  # `at` conflicts with `depart_at`.
     ],
 )
 def test_the_endpoint_returns_the_same_errors_as_safe_routes(

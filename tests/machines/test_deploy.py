@@ -183,7 +183,7 @@ def test_the_machines_form_a_cluster(site: Site) -> None:
 
 
 def test_a_rolling_restart_works(site: Site) -> None:
-    said = site.machines["a"].run("cd /opt/saferoute && .venv/bin/saferoute stack roll 2>&1", 120)
+    said = site.machines["a"].run("cd /opt/saferoute && .venv/bin/saferoute roll 2>&1", 120)
     assert "api-1 on a: stopped in" in said
 
 

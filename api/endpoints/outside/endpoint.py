@@ -65,17 +65,13 @@ class OutsideRoutes:
         return response(200, [JSON, PRIVATE, NOSNIFF, *admitted], orjson.dumps(answer))
 
     async def _arguments(self, request: Request) -> Json:
-        """Read the arguments of `safe_routes`, accepting `at` as an alias of `depart_at`."""
+        """Read the arguments of `safe_routes`."""
         contents = self._catalogue.contents
         if request.method == "POST":
             body = await json_body(dict(request.headers.raw), request.receive, contents)
-            named = named_arguments(body or b"{}")
-        else:
-            endpoint = await self._catalogue.endpoint(SCHEMA, "safe_routes")
-            named = in_address(request.scope["query_string"], endpoint)
-        if "at" in named and named.get("depart_at") is None:
-            named["depart_at"] = named.pop("at")
-        return named
+            return named_arguments(body or b"{}")
+        endpoint = await self._catalogue.endpoint(SCHEMA, "safe_routes")
+        return in_address(request.scope["query_string"], endpoint)
 
     async def _walks(self, search: Callable[[], Awaitable[str]], named: Json) -> Json:
         """Return our routes together with those of the third-party engine.

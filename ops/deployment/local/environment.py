@@ -56,9 +56,6 @@ def settle(path: Path, *, must_start: bool = False) -> dict[str, str]:
     if must_start and settings().faults and "SAFEROUTE_SERVERS" in known:
         return known if public.read(known) is None else _without_development(path, known)
     refuse_faults(path)
-    if _is_without_gateway(known):
-        known = _with_gateway(known)
-        write(path, known)
     if public.read(known) is not None:
         known = _without_development(path, known)
     wanted = _complete(known, path.parent)
@@ -184,25 +181,3 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
     if is_public or destination.SETTING in known or shutil.which("pgbackrest"):
         return {"SAFEROUTE_BACKUP_CONFIG": str(config), **wanted}
     return wanted
-
-
-def _is_without_gateway(known: Mapping[str, str]) -> bool:
-    """Return whether the settings are from an old version without the nginx gateway.
-
-    In that version, clients connected directly to the API's port.
-    """
-    return "SAFEROUTE_API_PORT" in known and "SAFEROUTE_GATEWAY_PORT" not in known
-
-
-def _with_gateway(known: Mapping[str, str]) -> dict[str, str]:
-    """Upgrade the settings of an old version that had no nginx gateway, and return them.
-
-    The gateway takes over the API's old port, so that clients can keep using the same URL.
-    """
-    public = known["SAFEROUTE_API_PORT"]
-    moved = {
-        "SAFEROUTE_GATEWAY_PORT": public,
-        "SAFEROUTE_API_PORT": str(int(public) + 10),
-        "SAFEROUTE_LIVE_PORT": str(int(public) + 20),
-    }
-    return {**known, **moved}

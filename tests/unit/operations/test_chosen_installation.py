@@ -238,12 +238,9 @@ def test_roll_refuses_a_broken_language_file(machine: Machine, monkeypatch) -> N
     assert "es/pages.toml" in machine.run("roll").stderr
 
 
-@pytest.mark.parametrize("command", [("roll",), ("stack", "roll")])
-def test_the_roll_command_acts_on_the_chosen_platform(
-    machine: Machine, command: tuple[str, ...]
-) -> None:
+def test_the_roll_command_acts_on_the_chosen_platform(machine: Machine) -> None:
     machine.has("local", "cluster")
-    assert "Choose one with --on" in machine.run(*command).stderr
+    assert "Choose one with --on" in machine.run("roll").stderr
     machine.has("host")
     machine.write("local", elsewhere := machine.folder / "elsewhere.env")
     elsewhere.write_text("SAFEROUTE_DATABASE_HOSTS='192.0.2.1:5432'")
@@ -254,7 +251,7 @@ def test_the_roll_command_acts_on_the_chosen_platform(
         elsewhere: f"No process on this machine belongs to the platform ({elsewhere})",
     }
     for on, said in answers.items():
-        assert said in machine.run("--on", on, *command).stderr
+        assert said in machine.run("--on", on, "roll").stderr
 
 
 def test_help_works_without_choosing_a_platform(machine: Machine) -> None:
