@@ -60,9 +60,7 @@ $(VENV)/.serving: requirements/serving.lock
 $(VENV)/.runtime: requirements/runtime.lock
 # A serving host gets no package that it does not need, not even a faster installer.
 $(VENV)/.serving: INSTALL := pip install --quiet --disable-pip-version-check
-# An older clone has saferoute_client/__pycache__ at the top level, which would shadow the client.
 $(VENV)/.serving $(VENV)/.runtime: pyproject.toml
-	@rm -rf saferoute_client/__pycache__ && rmdir saferoute_client 2>/dev/null || true
 	@deploy/local/packages.sh python
 	@echo "saferoute: installing Python packages into $(VENV)"
 	@$(PYTHON) -m venv $(VENV)

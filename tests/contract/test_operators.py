@@ -101,7 +101,7 @@ def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Clien
     shown = client.get("/manual/how-to/look-after-replicas.md")
     assert shown.status_code == 200
     assert "default-src 'none'" in shown.headers["content-security-policy"]
-    assert "Moderate" in client.get("/manual/reference/incidents", follow_redirects=True).text
+    assert "Moderate" in client.get("/manual/how-to/moderate-reports").text
     assert 'href="architecture.html"' in client.get("/manual/").text
     assert client.get("/manual/architecture.md").status_code == 200
     for path in (

@@ -25,10 +25,9 @@ FILL = "insert into core.cities (name) values (core.city_count());"
 
 @pytest.mark.outside
 @pytest.mark.xdist_group("releases")
-@pytest.mark.parametrize("release", ["42625d8", "e823ca4", "66827cb", "350fa0c", PREVIOUS])
-def test_every_link_opens_after_every_step(release: str, cluster_directory: Path) -> None:
+def test_every_link_opens_after_every_step(cluster_directory: Path) -> None:
     with (
-        server_of(release, cluster_directory / "releases" / f"steps-{release}") as primary,
+        server_of(PREVIOUS, cluster_directory / "releases" / "steps") as primary,
         psycopg.connect(primary.conninfo(DATABASE), autocommit=True) as caller,
     ):
         tokens = add_links(caller, WALKER)

@@ -149,10 +149,10 @@ def test_an_index_of_a_file_is_built_while_calls_write_and_again_after_a_kill(
     assert checkout.query(valid) == [(True,)]
 
 
-def test_workers_that_do_not_know_the_gate_cannot_starve_a_migration(
+def test_sessions_that_do_not_know_the_gate_cannot_starve_a_migration(
     checkout: Checkout, caller: psycopg.Connection
 ) -> None:
-    """While the migration pauses, a worker would take `alerts` and then wait for `walks`."""
+    """While the migration pauses, a session would take `alerts` and then wait for `walks`."""
     checkout.write("schema/900_views.sql", VIEWS.format(2))
     checkout.write("schema/910_policies.sql", POLICIES.format(0.2))
     with ThreadPoolExecutor(1) as thread:

@@ -55,13 +55,7 @@ def call(function: str, *arguments: object) -> Any:
     """Call `tasks.<function>` once and return its result. Raises psycopg.Error."""
     statement = _statement(function, len(arguments))
     with _connection() as connection:
-        try:
-            row = connection.execute(_GATE + statement, arguments).fetchone()
-        except psycopg.errors.UndefinedTable as error:
-            if error.diag.context:
-                raise
-            # The database has no gate yet, because this process has restarted before a migration.
-            row = connection.execute(statement, arguments).fetchone()
+        row = connection.execute(_GATE + statement, arguments).fetchone()
     return None if row is None else row[0]
 
 

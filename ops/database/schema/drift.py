@@ -181,8 +181,7 @@ def begin_recording(connection: psycopg.Connection) -> None:
     if recorded := _recorded(connection):
         present = _present(connection)
         odd = {n: present.get(n) for n in recorded | present if recorded.get(n) != present.get(n)}
-        # The row is its own parent, so that earlier releases do not report it as missing.
-        row = _Object(_UNFINISHED, [json.dumps(odd)], None)
+        row = _Object(None, [json.dumps(odd)], None)
         _write(connection, [_UNFINISHED], {_UNFINISHED: row})
 
 

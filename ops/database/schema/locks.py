@@ -2,7 +2,7 @@
 
 The gate is an exclusive lock on core.endpoints. Every RPC call begins with a shared lock on that
 table, in core.call, and so does every task, through the view tasks.gate. They therefore wait before
-they hold anything else. Other sessions, such as the workers of release 1.3, may hold one table
+they hold anything else. Other sessions, such as an import or a DBA's, may hold one table
 while they wait for the next. Taking all locks at once leaves them almost no time to get in between.
 """
 

@@ -32,10 +32,6 @@ from ops.database.schema.sources import Source
 
 _GATE_ATTEMPTS = 5
 """After these, the whole transaction starts again, because a call may be waiting for it."""
-_CALL_PASSES_GATE = """
-select prosrc like '%core.endpoints%' from pg_proc
-where oid = to_regprocedure('core.call(text, boolean, text, text, text, text, text, text, json)')
-"""
 
 
 def concurrently(index: str, piece: Piece) -> list[str]:
@@ -61,7 +57,6 @@ class Switch:
         """Apply all changes. Raise psycopg.Error or OperatorError if one fails."""
         session, connection = self.session, self.session.connection
         old = {oid for (oid,) in connection.execute("select oid from pg_class")}
-        self._teach_calls_the_gate()
         is_gate_first = self.is_gate_first()
         if not is_gate_first:
             self._change_tables()
@@ -117,15 +112,6 @@ class Switch:
         query = "select from unnest(%s::text[]) as name where to_regtype(name) is null"
         lacks_type = bool(self.session.connection.execute(query, [types]).rowcount)
         return lacks_type or any(map(holds_calls_throughout, self.migrations))
-
-    def _teach_calls_the_gate(self) -> None:
-        """Install core.call beforehand if it comes from a release whose calls do not wait."""
-        connection = self.session.connection
-        if connection.execute(_CALL_PASSES_GATE).fetchone() == (False,):
-            for piece in self.files:
-                if piece.makes == ("function", "core.call"):
-                    with suppress(psycopg.errors.InvalidFunctionDefinition):
-                        self.session.commit(partial(piece.execute, connection))
 
     def _change_tables(self) -> None:
         """Commit each addition to a table, and each new table, by itself."""

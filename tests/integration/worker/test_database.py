@@ -54,10 +54,3 @@ def test_a_task_waits_at_the_gate_and_then_calls_the_new_function(db, worker, ea
         finally:
             db.commit()
         assert answer.result(60) == 77
-
-
-@pytest.mark.usefixtures("worker")
-def test_a_worker_that_restarts_before_the_migration_needs_no_gate(db):
-    db.execute("drop view tasks.gate")
-    db.commit()
-    assert database.call("nudge", 1) == 0

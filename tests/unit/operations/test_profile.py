@@ -1,4 +1,4 @@
-"""Tests how the settings of a local installation are updated if an earlier version created them."""
+"""Tests how the settings of an existing local installation are completed."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,10 +13,12 @@ from ops.shared.errors import OperatorError
 
 @pytest.fixture
 def earlier(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Write the settings of a version in which the API, not nginx, had the public port."""
+    """Write the settings that an earlier start has left."""
     path = tmp_path / "saferoute.env"
     lines = {
-        "SAFEROUTE_API_PORT": "28000",
+        "SAFEROUTE_GATEWAY_PORT": "28000",
+        "SAFEROUTE_API_PORT": "28010",
+        "SAFEROUTE_LIVE_PORT": "28020",
         "SAFEROUTE_ISSUER": "http://127.0.0.1:28000",
         "SAFEROUTE_SERVERS": str(tmp_path / "servers"),
         "SAFEROUTE_OWNER_PASSWORD": "kept",
@@ -29,7 +31,7 @@ def earlier(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     settings.cache_clear()
 
 
-def test_nginx_takes_over_the_public_port_that_the_api_had(earlier: Path) -> None:
+def test_the_ports_and_passwords_of_the_file_are_kept(earlier: Path) -> None:
     profile = open_profile()
     assert profile.url == "http://127.0.0.1:28000"
     assert profile.gateway.api == ("127.0.0.1:28010", "127.0.0.1:28011")

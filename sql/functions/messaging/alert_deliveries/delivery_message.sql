@@ -40,7 +40,7 @@ begin
                 when p_facts ->> 'note' = p_alert.message and core.is_late((p_facts ->> 'note_at')::timestamptz, now())
                     then p_facts -> 'note_at'
             end,
-            -- The worker fills the placeholder from the texts. One of the previous release leaves its line out.
+            -- The worker fills the placeholder from the texts.
             'quotes', '', 'quoted_texts', p_facts -> 'quotes',
             'raised_at', p_facts -> 'raised_at', 'time_zone', p_facts -> 'time_zone',
             'received_at',

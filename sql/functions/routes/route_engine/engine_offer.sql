@@ -8,8 +8,6 @@ declare
     v_wish core.walk_wish;
     v_asked record;
 begin
-    -- A search that was planned just before an upgrade has no pace.
-    v_trip.speed_mps := coalesce(v_trip.speed_mps, core.walking_speed());
     -- The engine marks the walks of a second search, which it makes if the first one exceeds daylight_m.
     v_trip.is_dark := v_trip.is_dark or p_found -> 0 -> 'is_dark' is not null;
     select
