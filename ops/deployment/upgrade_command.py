@@ -11,7 +11,7 @@ import typer
 
 from common import browser_libraries
 from common.settings import environment_file, settings
-from ops.database.schema import migrations
+from ops.database.schema import migrations, older_programs
 from ops.database.schema import upgrade as schema
 from ops.deployment import target, upgrade_plan
 from ops.deployment.local import interruptions, service
@@ -35,8 +35,9 @@ def upgrade(
 ) -> None:
     """Back up, install, migrate and replace the processes, after you have fetched a new version.
 
-    The platform keeps serving. Steps that this machine cannot perform are printed with their
-    commands. If the upgrade is interrupted, run it again.
+    The platform keeps serving if it runs the previous release. An older one must be stopped first.
+    Steps that this machine cannot perform are printed with their commands. If the upgrade is
+    interrupted, run it again.
     """
     kind = target.current().kind
     backup = None if no_backup else upgrade_plan.backup(kind)
@@ -73,7 +74,7 @@ def _check(kind: Kind | None, *, needs_backup: bool) -> None:
                 "version first, or add --no-backup."
             )
         return
-    # Reading the state also refuses a database that is newer than the code.
+    # Reading the state also refuses a database that is newer than the code, or too old to roll.
     state = _schema_state()
     if not upgrade_plan.migrates_here(kind) and schema.due(state, "pre"):
         raise OperatorError(
@@ -86,7 +87,9 @@ def _schema_state() -> schema.State:
     values = settings()
     conninfo = values.admin_conninfo if values.admin_password else values.owner_conninfo
     with psycopg.connect(conninfo, autocommit=True) as connection:
-        return schema.state_of(connection, migrations.known())
+        state = schema.state_of(connection, migrations.known())
+        older_programs.refuse(connection, state.pending)
+    return state
 
 
 def _show(steps: list[Step], first: int = 1) -> None:

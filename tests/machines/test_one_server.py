@@ -11,6 +11,7 @@ import re
 import shlex
 import shutil
 import tempfile
+import time
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -23,7 +24,7 @@ from common.system.paths import REPOSITORY
 from ops.servers import sizing
 from tests.machines.machine import Machine, copies
 from tests.matrix.chroot import CACHE, Chroot, chroot, mirror
-from tests.migration.releases import NEEDS_RESTART, PREVIOUS, code_of
+from tests.migration.releases import OLDER, PREVIOUS, code_of
 from tests.support import named_town
 from tests.support.certificates import write_certificate
 from tests.support.shared import SHARED, shared
@@ -40,7 +41,7 @@ the folder.
 """
 STATE = "/var/lib/saferoute/server"
 WHEELS = "/root/wheels"
-EARLIER = (NEEDS_RESTART, PREVIOUS)
+EARLIER = (OLDER, PREVIOUS)
 """The releases that the server is upgraded from."""
 ACME = "--acme-url https://localhost:14000/dir --acme-ca /etc/pebble/fullchain.pem"
 MAIL = "SAFEROUTE_SMTP_URL=smtp://127.0.0.1:2525 SAFEROUTE_MAIL_FROM=alerts@walks.example"
@@ -291,7 +292,7 @@ def test_status_fails_when_the_server_is_down(server: Machine) -> None:
 
 
 @pytest.mark.parametrize("release", EARLIER)
-def test_an_earlier_release_is_upgraded_under_calls_and_with_an_open_alert(
+def test_an_earlier_release_is_upgraded_with_an_open_alert(
     server: Machine, release: str
 ) -> None:
     clone, log = server.root / CLONE.lstrip("/"), server.root / "root/calls"
@@ -315,18 +316,21 @@ def test_an_earlier_release_is_upgraded_under_calls_and_with_an_open_alert(
     wait_for(lambda: len(calls(log)) > 30, "calls to the earlier release", 60)
     check_out(clone, None)
 
-    said = server.run(f"{offline}; saferoute upgrade 2>&1 </dev/null", 600)
+    upgrade = f"{offline}; saferoute upgrade 2>&1 </dev/null"
+    if release == OLDER:
+        assert "Stop the platform" in server.run(f"{upgrade} && exit 1 || test $? = 2", 120)
+        assert not failed(calls(log))
+        server.run("saferoute backup && saferoute stack down", 400)
+        upgrade += " --no-backup"
+    said = server.run(upgrade, 600)
+    serves_since = time.time() if release == OLDER else 0
     count = len(calls(log))
     wait_for(lambda: len(calls(log)) > count + 30, "calls to the new version", 60)
     server.run("systemctl stop traffic")
     print(said, summary(calls(log)))
-    assert not failed(calls(log))
+    assert not failed([call for call in calls(log) if call.began > serves_since])
     assert "installing Python packages" in said
     assert "nothing to apply" in server.run("saferoute migrate --dry-run")
-
-    if release == NEEDS_RESTART:
-        assert "saferoute stack up --restart" in said
-        assert "must restart" in server.run("saferoute stack up --restart 2>&1", 300)
     assert ask(server, "select count(*) from pg_settings where pending_restart") == "0"
     assert ask(server, "select state from core.alerts where journey_id is not null") == "active"
 

@@ -50,8 +50,8 @@ RELEASES = {
     "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
-NEEDS_RESTART = "9f1e343"
-"""The newest release whose upgrade changes settings for which PostgreSQL must restart."""
+OLDER = list(RELEASES)[-2]
+"""The newest release whose programs must stop for an upgrade."""
 DUMPS = [f"{release}.dump" for release in RELEASES]
 DATABASE = "saferoute"
 

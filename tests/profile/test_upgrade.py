@@ -3,8 +3,8 @@
 Every kind of link that the release can read is polled throughout.
 
 The server is a public one with its own settings file, so it needs no system user and no unit.
-`tests/machines/test_one_server.py` covers those. The first test upgrades the previous release. The
-others run in order on one server, whose release is so old that PostgreSQL must restart.
+`tests/machines/test_one_server.py` covers those. The first test upgrades an older release, which
+must stop. The others run in order on one server of the previous release.
 """
 
 import os
@@ -15,12 +15,16 @@ from pathlib import Path
 
 import pytest
 
-from tests.migration.releases import NEEDS_RESTART, PREVIOUS
+from ops.servers.postgres import OWN_SETTINGS
+from tests.migration.releases import OLDER, PREVIOUS
 from tests.support.released_server import Server, close_an_alert, serving
 from tests.support.upgrading import LINKS, failed, summary
 
 pytestmark = [pytest.mark.servers, pytest.mark.outside]
 STAKE = "Watched walks: 1."
+WALK = """select array[a.state, w.state, a.alert_id::text]
+    from core.alerts as a inner join core.watches as w using (journey_id)"""
+NEWEST_MIGRATION = "select max(number) from core.migrations"
 
 
 @pytest.fixture(scope="module")
@@ -33,49 +37,47 @@ def folder() -> Iterator[Path]:
 
 @pytest.fixture(scope="module")
 def server(folder: Path) -> Iterator[Server]:
-    with serving(NEEDS_RESTART, folder / NEEDS_RESTART) as server:
+    """Yield the previous release, with a new setting for which PostgreSQL must restart."""
+    with serving(PREVIOUS, folder / PREVIOUS) as server:
+        with Path(server.stack.setting("SAFEROUTE_SERVERS"), OWN_SETTINGS).open("a") as own:
+            own.write("max_files_per_process = 999\n")
         yield server
 
 
-def test_the_previous_release_is_upgraded_under_calls_with_open_and_closed_alerts(
-    folder: Path,
-) -> None:
-    walk = (
-        "select array[a.state, w.state, a.alert_id::text]"
-        " from core.alerts as a inner join core.watches as w using (journey_id)"
-    )
-    with serving(PREVIOUS, folder / PREVIOUS) as server:
-        before, pids = server.ask(walk), server.pids()
-        assert before[:2] == ["active", "active"]
-        closed_id, link = close_an_alert(server)
-        said = server.run("upgrade")
-        made = server.calls_after(0)
-        print(said, summary(made))
-        assert not failed(made)
-        kept = {name for name, pid in server.pids().items() if pids.get(name) == pid}
-        assert kept == {"primary", "redis-1", "gateway"}
+def test_an_older_release_keeps_serving_until_it_is_stopped_for_its_upgrade(folder: Path) -> None:
+    with serving(OLDER, folder / OLDER) as server:
+        walk, before = server.ask(WALK), (server.pids(), server.ask(NEWEST_MIGRATION))
+        for command in ("upgrade", "stack up --restart", "migrate"):
+            code, said = server.attempt(*command.split())
+            assert (code, "Stop the platform" in said) == (2, True), said
+        assert (server.pids(), server.ask(NEWEST_MIGRATION)) == before
+        assert not failed(server.calls_after(0))
+
+        for command in ("backup", "stack down", "upgrade --no-backup"):
+            server.run(*command.split())
+        assert not failed(server.calls_after(time.time()))
         assert "nothing to apply" in server.run("migrate", "--dry-run")
-        assert server.ask(walk) == before
-        assert {call.function for call in made} >= set(LINKS)
-        is_open = "select ended_at is null from core.alerts where alert_id = %s"
-        assert not server.ask(is_open, closed_id)
-        server.call("resume_by_link", token=link)
-        assert server.ask(is_open, closed_id), "the contact can still take back his all-clear"
+        assert server.ask(WALK) == walk
 
 
 def test_a_dry_run_lists_the_steps_and_changes_nothing(server: Server) -> None:
-    state = "select max(number) from core.migrations"
-    before = server.pids(), server.ask(state), server.run("backup", "list", "--json")
+    def state() -> tuple[object, ...]:
+        return server.pids(), server.ask(NEWEST_MIGRATION), server.run("backup", "list", "--json")
+
+    before = state()
     said = server.run("upgrade", "--dry-run")
     print(said)
     assert said.index("saferoute backup") < said.index("saferoute stack up")
     assert "files of sql/" in said
     assert STAKE in said
-    assert (server.pids(), server.ask(state), server.run("backup", "list", "--json")) == before
+    assert state() == before
 
 
 def test_the_upgrade_fails_no_call_and_puts_off_the_restart_of_postgresql(server: Server) -> None:
     before, backups = server.pids(), server.run("backup", "list", "--json").count('"backup"')
+    walk = server.ask(WALK)
+    assert walk[:2] == ["active", "active"]
+    closed_id, link = close_an_alert(server)
     said = server.run("upgrade")
     made = server.calls_after(0)
     print(said, summary(made))
@@ -87,6 +89,12 @@ def test_the_upgrade_fails_no_call_and_puts_off_the_restart_of_postgresql(server
     assert "PostgreSQL must restart" in said
     assert STAKE in said
     assert "saferoute stack up --restart" in said
+    assert server.ask(WALK) == walk
+    assert {call.function for call in made} >= set(LINKS)
+    is_open = "select ended_at is null from core.alerts where alert_id = %s"
+    assert not server.ask(is_open, closed_id)
+    server.call("resume_by_link", token=link)
+    assert server.ask(is_open, closed_id), "the contact can still take back his all-clear"
 
 
 def test_a_terminal_is_asked_and_enter_puts_the_restart_off(server: Server) -> None:

@@ -13,7 +13,6 @@ from uuid import uuid4
 import httpx
 
 from ops.servers.supervision import Supervisor
-from tests.migration.releases import NEEDS_RESTART
 from tests.support import named_town
 from tests.support.links import add_link, add_links
 from tests.support.stack import Stack, four_ports
@@ -117,8 +116,6 @@ def serving(release: str, folder: Path, *, has_standby: bool = False) -> Iterato
                 wait_for(lambda: server.ask(IS_ALERTED, walker), "a message to the contact", 60)
                 with server.stack.connect("admin", "primary") as admin:
                     links = add_links(admin, walker)
-                if release == NEEDS_RESTART:
-                    del links["check_in_links"]  # It cannot read this link without checking in.
                 with polling(url, links, server.log):
                     assert not failed(server.calls_after(0))
                     check_out(server.clone, None)

@@ -1,12 +1,24 @@
 """Updates the configured database: schema, migrations, passwords and partitions."""
 
+from contextlib import suppress
+
 import psycopg
 
 from common.settings import settings
 from ops.database.schema import command as migrate
-from ops.database.schema import sources
+from ops.database.schema import migrations, older_programs, sources, upgrade
 from ops.shared import logins
 from ops.shared.progress import step
+
+
+def refuse_older_programs() -> None:
+    """Raise OperatorError if programs are connected that cannot serve during a migration."""
+    # If the database is down, the migration checks this once it has started.
+    with (
+        suppress(psycopg.OperationalError),
+        psycopg.connect(settings().admin_conninfo, autocommit=True) as connection,
+    ):
+        older_programs.refuse(connection, upgrade.state_of(connection, migrations.known()).pending)
 
 
 def install(phase: str | None = None) -> bool:

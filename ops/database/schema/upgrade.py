@@ -16,7 +16,15 @@ import psycopg
 from psycopg.rows import class_row
 
 from common.settings import sessions
-from ops.database.schema import drift, installed, migrations, ordering, queues, sources
+from ops.database.schema import (
+    drift,
+    installed,
+    migrations,
+    older_programs,
+    ordering,
+    queues,
+    sources,
+)
 from ops.database.schema.blockers import MIGRATION_LOCK, Blockers
 from ops.database.schema.migrations import Applied, Migration
 from ops.database.schema.session import LOCK_ERRORS, Done, OnProgress, RetryPolicy, Session
@@ -93,6 +101,7 @@ def bring_up_to_date(
                 ) from error
             yield Done("schema", time.monotonic() - begun)
             return
+        older_programs.refuse(connection, state.pending)
         if not _exists(connection, "core.installed_files"):
             installed.begin_notes(connection)
             state = state_of(connection, found)

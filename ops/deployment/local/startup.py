@@ -89,6 +89,7 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
     if profile.supervisor.runs:  # Otherwise a step would wait in vain for a frozen server.
         for process in profile.supervisor.processes():
             profile.supervisor.thaw(process.name)
+        installation.refuse_older_programs()  # The next steps may already restart programs.
     if databases.must_stop(profile):
         what = (
             "PostgreSQL must restart to apply its new settings. Meanwhile requests fail, even an "
