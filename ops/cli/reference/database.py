@@ -146,7 +146,7 @@ columns of all of them.
 
 ## Public and internal schemas
 
-You can build on a public schema, because releases only add to it. An internal one may change in any
+You can build on a public schema, which is a stable interface. An internal one may change in any
 release, with [a few exceptions](../how-to/add-your-own-sql.md#stable-interfaces).
 
 {schemas}

@@ -100,7 +100,7 @@ def failover(values: Settings) -> Verdicts:
         yield "ok", "Patroni answers, and has a leader"
         if members.lag_prevents_failover():
             harm = "a short stall of replication can prevent a failover"
-            manual = "docs/how-to/upgrade.md#from-110"
+            manual = "docs/explanations/faults.md#why-acknowledged-writes-survive"
             yield "warning", f"maximum_lag_on_failover is so low that {harm}: see {manual}"
     else:
         yield "problem", "Patroni is silent or has no leader: see `saferoute replicas status`"
