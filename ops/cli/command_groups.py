@@ -15,7 +15,9 @@ TASKS = {
     "Every day": {
         "check": Entry("deployment.checklist:check", "Ask whether all is well. Start here."),
         "status": Entry("deployment.status_command:status", "Show which programs are running."),
-        "stack": Entry("deployment.stack_command:app", "Start and stop the platform on this machine."),
+        "stack": Entry(
+            "deployment.stack_command:app", "Start and stop the platform on this machine."
+        ),
         "psql": Entry("deployment.psql:psql", "Open psql on the primary or a standby."),
         "backup": Entry("database.backups.command:app", "Make, list and verify backups."),
         "upgrade": Entry("deployment.upgrade_command:upgrade", "Switch to a fetched new version."),

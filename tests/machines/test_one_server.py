@@ -292,9 +292,7 @@ def test_status_fails_when_the_server_is_down(server: Machine) -> None:
 
 
 @pytest.mark.parametrize("release", EARLIER)
-def test_an_earlier_release_is_upgraded_with_an_open_alert(
-    server: Machine, release: str
-) -> None:
+def test_an_earlier_release_is_upgraded_with_an_open_alert(server: Machine, release: str) -> None:
     clone, log = server.root / CLONE.lstrip("/"), server.root / "root/calls"
     offline = f"export PIP_NO_INDEX=1 PIP_FIND_LINKS={WHEELS}; cd {CLONE}"
     server.run(f"test ! -e {STATE} || saferoute stack clean --yes", 200)
