@@ -21,8 +21,8 @@ app = typer.Typer(
 )
 
 
-def _show_version(is_asked: bool) -> None:
-    if is_asked:
+def _show_version(is_requested: bool) -> None:
+    if is_requested:
         typer.echo(f"saferoute {version_of('safe-route')}")
         raise typer.Exit
 

@@ -118,24 +118,24 @@ class Engine:
         self._stale_since.pop(city_id, None)
         self.costs.drop(city_id)
 
-    def answer(self, question: bytes, budget: Budget | None = None) -> bytes:
+    def answer(self, payload: bytes, budget: Budget | None = None) -> bytes:
         """Take a JSON search request, and return a JSON array of walks, or `UNKNOWN` if SQL must
         search.
 
-        If `question` is an array of requests, return one array of walks per request, or `UNKNOWN`
+        If `payload` is an array of requests, return one array of walks per request, or `UNKNOWN`
         if any of them needs SQL. If it has `trips`, return the walks of each, with null for those
         that need SQL. Raises OverBudgetError.
         """
-        asked, request = orjson.loads(question), _Request(budget or Budget())
+        query, request = orjson.loads(payload), _Request(budget or Budget())
         try:
-            if isinstance(asked, list):
-                answers = [self._walks(request, each) for each in asked]
+            if isinstance(query, list):
+                answers = [self._walks(request, each) for each in query]
                 return UNKNOWN if None in answers else orjson.dumps(answers)
-            if "trips" in asked:
+            if "trips" in query:
                 return orjson.dumps(
-                    [each and self._walks(request, each) for each in asked["trips"]]
+                    [each and self._walks(request, each) for each in query["trips"]]
                 )
-            return orjson.dumps(self._walks(request, asked))
+            return orjson.dumps(self._walks(request, query))
         finally:
             for key, links in request.misses.items():
                 self.on_miss(key, links)
@@ -152,12 +152,12 @@ class Engine:
         since = self._stale_since.setdefault(network.city_id, now)
         return now - since < _STALE_S and network.can_stand_in_for(version)
 
-    def _walks(self, request: _Request, asked: dict[str, Any]) -> list[dict[str, Any]] | None:
+    def _walks(self, request: _Request, query: dict[str, Any]) -> list[dict[str, Any]] | None:
         """Return the walks that core.find_walks would find, or None if SQL must search."""
-        network = self._networks.get(asked["city_id"])
-        if network is None or not self.is_usable(network, asked["version"]):
+        network = self._networks.get(query["city_id"])
+        if network is None or not self.is_usable(network, query["version"]):
             return None
-        trip = _trip(request, network, asked)
+        trip = _trip(request, network, query)
         if trip is None:
             return None
         found: dict[float, dict[str, Any]] = {}
@@ -168,9 +168,9 @@ class Engine:
         # the maximum length is a multiple of its length. Then find a walk for each requested
         # aversion. If a walk exceeds the maximum length, also search with ever lower aversions
         # until a walk is short enough. core.fitting_walks then offers that walk instead.
-        is_limited = asked["max_detour"] is not None
-        for wanted in [0, *asked["asked"]] if 0 in asked["aversions"] else asked["asked"]:
-            for aversion in asked["aversions"]:
+        is_limited = query["max_detour"] is not None
+        for wanted in [0, *query["asked"]] if 0 in query["aversions"] else query["asked"]:
+            for aversion in query["aversions"]:
                 if aversion > wanted:
                     continue
                 if aversion not in found:
@@ -185,11 +185,11 @@ class Engine:
                 if found[aversion]["length_m"] <= longest:
                     break
             if wanted == 0 and is_limited:
-                longest = (1 + asked["max_detour"]) * found[0]["length_m"]
+                longest = (1 + query["max_detour"]) * found[0]["length_m"]
         # As in core.choose_walks, search again for the dark if an offered walk ends after sunset.
-        daylight_m = asked.get("daylight_m") or math.inf
+        daylight_m = query.get("daylight_m") or math.inf
         if not trip.is_dark and any(daylight_m < w["length_m"] <= longest for w in found.values()):
-            dark = self._walks(request, asked | {"is_dark": True})
+            dark = self._walks(request, query | {"is_dark": True})
             return dark and [walk | {"is_dark": True} for walk in dark]
         return list(found.values())
 
@@ -287,11 +287,11 @@ def _search_area(
             request.attempt += 1
 
 
-def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip | None:
+def _trip(request: _Request, network: Network, query: dict[str, Any]) -> _Trip | None:
     """Translate a request to link indexes. Return None if it names an unknown edge."""
-    avoided = frozenset(asked["avoided"])
-    near = asked.get("near_pieces") or ()
-    edges = asked["edge_ids"] + [piece["edge_id"] for piece in near]
+    avoided = frozenset(query["avoided"])
+    near = query.get("near_pieces") or ()
+    edges = query["edge_ids"] + [piece["edge_id"] for piece in near]
     known = network.links.edge_id
     links = {edge: bisect_left(known, edge, hi=len(known) - 1) for edge in edges}
     if any(known[link] != edge for edge, link in links.items()):
@@ -302,15 +302,15 @@ def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip |
         )
         for piece in near
     }
-    circles = [Circle.parse(each) for each in asked.get("entered_circles") or ()]
+    circles = [Circle.parse(each) for each in query.get("entered_circles") or ()]
     restrictions = Restrictions(
-        avoided, frozenset(asked.get("kept_away") or ()), surcharges, circles
+        avoided, frozenset(query.get("kept_away") or ()), surcharges, circles
     )
-    closed = network.closures.during(asked["month"], asked["minutes"])
-    stops = list(zip([links[edge] for edge in asked["edge_ids"]], asked["fractions"], strict=True))
-    when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]
-    is_step_free = bool(asked.get("is_step_free"))
-    lamps_off = asked.get("lamps_off") or ()
+    closed = network.closures.during(query["month"], query["minutes"])
+    stops = list(zip([links[edge] for edge in query["edge_ids"]], query["fractions"], strict=True))
+    when = query["week_hour"], bool(query.get("is_dark")), query["month"], query["minutes"]
+    is_step_free = bool(query.get("is_step_free"))
+    lamps_off = query.get("lamps_off") or ()
     return _Trip(request, network, *when, stops, closed, is_step_free, restrictions, lamps_off)
 
 

@@ -32,8 +32,8 @@ logger = logging.getLogger("saferoute.routing")
 
 @dataclass(slots=True, eq=False)
 class _Search:
-    question: bytes
-    asked_at: float
+    request: bytes
+    requested_at: float
     answer: asyncio.Future[bytes]
     wasted_cpu_s: float = 0
 
@@ -55,14 +55,14 @@ class Lane(asyncio.Protocol):
         self._waiting: deque[_Search] = deque()
         self._buffer = b""
 
-    async def ask(self, question: bytes) -> bytes:
+    async def ask(self, request: bytes) -> bytes:
         """Return the searcher's answer, `REPLACED`, or `OVER_BUDGET` if the searcher is dead.
 
         Cancelling the call cancels the search.
         """
         if self._transport.is_closing():
             return OVER_BUDGET
-        search = _Search(question, time.monotonic(), self._loop.create_future())
+        search = _Search(request, time.monotonic(), self._loop.create_future())
         self._waiting.append(search)
         self._advance()
         try:
@@ -102,9 +102,9 @@ class Lane(asyncio.Protocol):
         if self._is_retired:
             self.kill()
         elif self._waiting:
-            is_behind = time.monotonic() - self._waiting[0].asked_at > _BEHIND_S
+            is_behind = time.monotonic() - self._waiting[0].requested_at > _BEHIND_S
             self._running = self._waiting.pop() if is_behind else self._waiting.popleft()
-            self._transport.write(self._running.question)
+            self._transport.write(self._running.request)
             self._watch(self._running, None)
 
     def _finish(self, answer: bytes) -> None:

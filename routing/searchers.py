@@ -44,19 +44,19 @@ def serve(engine: Engine, line: socket.socket, links: float) -> None:
     """Answer one request at a time, until the server closes the socket."""
     incoming = select.poll()
     incoming.register(line, select.POLLIN)
-    while question := _receive(line):
-        if question.endswith(b"\n" + CANCEL):
+    while request := _receive(line):
+        if request.endswith(b"\n" + CANCEL):
             answer = OVER_BUDGET
         else:
             # Leave a list of departures to the last lane, because it needs a search for each hour.
-            allowed = 0 if question.startswith(b"[") and links < LANES[-1] else links
-            answer = _answer(engine, question, Budget(allowed, lambda: bool(incoming.poll(0))))
+            allowed = 0 if request.startswith(b"[") and links < LANES[-1] else links
+            answer = _answer(engine, request, Budget(allowed, lambda: bool(incoming.poll(0))))
         line.sendall(answer + b"\n")
 
 
-def _answer(engine: Engine, question: bytes, budget: Budget) -> bytes:
+def _answer(engine: Engine, request: bytes, budget: Budget) -> bytes:
     try:
-        return engine.answer(question, budget)
+        return engine.answer(request, budget)
     except OverBudgetError:
         return OVER_BUDGET
     except Exception as error:  # Keep serving. The caller falls back to searching in SQL.

@@ -93,30 +93,30 @@ class Server:
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Keep reading during a search, to notice when the client disconnects."""
-        questions: asyncio.Queue[bytes] = asyncio.Queue()
-        responding = asyncio.create_task(self._respond(questions, writer))
+        requests: asyncio.Queue[bytes] = asyncio.Queue()
+        responding = asyncio.create_task(self._respond(requests, writer))
         # Python 3.11 logs an error for a handler that is cancelled when the engine stops.
         ends = ConnectionError, EOFError, asyncio.LimitOverrunError, asyncio.CancelledError
         with closing(writer), suppress(*ends):
             try:
                 while True:
-                    questions.put_nowait(await reader.readuntil())
+                    requests.put_nowait(await reader.readuntil())
             finally:
                 responding.cancel()
 
-    async def _respond(self, questions: asyncio.Queue[bytes], writer: asyncio.StreamWriter) -> None:
+    async def _respond(self, requests: asyncio.Queue[bytes], writer: asyncio.StreamWriter) -> None:
         while True:
-            question = await questions.get()
+            request = await requests.get()
             # An empty line is a health check.
-            answer = b"" if question == b"\n" else await self._answer(question)
+            answer = b"" if request == b"\n" else await self._answer(request)
             if writer.is_closing():
                 return
             writer.write(answer + b"\n")
 
-    async def _answer(self, question: bytes) -> bytes:
+    async def _answer(self, request: bytes) -> bytes:
         begun = time.monotonic()
         try:
-            answer = await self._search(question)
+            answer = await self._search(request)
         except asyncio.CancelledError:
             _ABANDONED.inc()
             raise
@@ -126,11 +126,11 @@ class Server:
         (_FOUND if is_found else _FAILED if answer == FAILED else _LEFT).inc()
         return answer if is_found else UNKNOWN
 
-    async def _search(self, question: bytes) -> bytes:
+    async def _search(self, request: bytes) -> bytes:
         """Try the lanes in order. Start again with new searchers, which may have the costs."""
         number = 0
         while number < len(lanes := self._lanes):
-            if (answer := await lanes[number].ask(question)) not in (OVER_BUDGET, REPLACED):
+            if (answer := await lanes[number].ask(request)) not in (OVER_BUDGET, REPLACED):
                 return answer
             number = number + 1 if lanes is self._lanes else 0
         return UNKNOWN

@@ -80,11 +80,11 @@ def _object(**properties: dict[str, Any]) -> dict[str, Any]:
 
 def main() -> int:
     """Classify the names on standard input, print the result, and return the exit code."""
-    question = json.load(sys.stdin)
+    request = json.load(sys.stdin)
     try:
         found = provider(settings())
         if found is not None:
-            json.dump(suggest(found, question["names"], question["categories"]), sys.stdout)
+            json.dump(suggest(found, request["names"], request["categories"]), sys.stdout)
             return 0
         reason = lacking(settings()) or "no model is configured: set SAFEROUTE_AI_PROVIDER"
     except UnpaidError as error:

@@ -68,10 +68,10 @@ class Tiles:
         return response(200, [JSON, _FOR_A_MOMENT, NOSNIFF], body)
 
     async def _tile(self, request: Request) -> Response:
-        asked = request.path_params
+        params = request.path_params
         # Pass a malformed number as -1, which SQL rejects as out of range.
-        place = [int(asked[n]) if _NUMBER.fullmatch(asked[n]) else -1 for n in ("z", "x", "y")]
-        row = await self._read(request, _TILE, asked["layer"], *place)
+        place = [int(params[n]) if _NUMBER.fullmatch(params[n]) else -1 for n in ("z", "x", "y")]
+        row = await self._read(request, _TILE, params["layer"], *place)
         tile, headers = row["tile"], [_MVT, _FOR_EVER if row["is_lasting"] else _FOR_A_MINUTE]
         if len(tile) >= _MIN_COMPRESSED:
             headers.append((b"vary", b"accept-encoding"))

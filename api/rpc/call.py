@@ -25,7 +25,7 @@ from api.rpc.group_commit import GroupCommit
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, plan
 from api.rpc.publications import Publications
-from api.rpc.read import Asked
+from api.rpc.read import ParsedRequest
 from api.rpc.route_engine import RouteEngine
 from api.shared.caller import Caller
 
@@ -122,10 +122,12 @@ class Dispatcher:
         """Call an API function by name and return its JSON result. Raises RequestError."""
         endpoint = await self._catalogue.endpoint(SCHEMA, name)
         arguments = orjson.dumps(named).decode()
-        found = None if endpoint is None else plan(endpoint, Asked(named, arguments))
+        found = None if endpoint is None else plan(endpoint, ParsedRequest(named, arguments))
         if endpoint is None or found is None:
             contents = self._catalogue.contents
-            raise not_found(contents, SCHEMA, name, Asked(named, None, JSON_TYPE), caller.role)
+            raise not_found(
+                contents, SCHEMA, name, ParsedRequest(named, None, JSON_TYPE), caller.role
+            )
         result = await self.call(
             Call(
                 endpoint,

@@ -23,13 +23,13 @@ from api.http.caching import revalidated
 from api.http.request_log import UNKNOWN
 from api.http.responses import response
 from api.rpc.admit import admit, allowed_methods
-from api.rpc.allowance import TooCostlyError
 from api.rpc.answer import answer
 from api.rpc.call import Call, Dispatcher, Result
+from api.rpc.cost_limit import TooCostlyError
 from api.rpc.exchange import KEY_HEADER, Exchange
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, check_rows, plan, texts
-from api.rpc.read import Asked, read
+from api.rpc.read import ParsedRequest, read
 from api.rpc.shape import WHOLE, Shape
 from api.shared.caller import Caller
 from api.shared.errors import Headers, RequestError
@@ -71,13 +71,13 @@ class Rpc:
         if exchange.method == "OPTIONS":
             await self._count(exchange, endpoint, caller)
             return 200, [(b"allow", allowed_methods(endpoint)), *exchange.headers], b""
-        asked = await self._read(exchange, endpoint, caller)
-        found = await self._plan(endpoint, asked, caller)
-        call = await self._new_call(exchange, endpoint, asked, found, caller)
+        parsed = await self._read(exchange, endpoint, caller)
+        found = await self._plan(endpoint, parsed, caller)
+        call = await self._new_call(exchange, endpoint, parsed, found, caller)
         result = await self._run(exchange, call)
-        return await self._respond(exchange, call, asked.shape, result)
+        return await self._respond(exchange, call, parsed.shape, result)
 
-    async def _read(self, exchange: Exchange, endpoint: Endpoint, caller: Caller) -> Asked:
+    async def _read(self, exchange: Exchange, endpoint: Endpoint, caller: Caller) -> ParsedRequest:
         """Read and repair the request, within the caller's rate limit.
 
         The limit comes first, unless the arguments decide how much the call counts.
@@ -85,11 +85,11 @@ class Rpc:
         if endpoint.cost is None:
             await self._count(exchange, endpoint, caller)
             return await read(exchange, endpoint, self._catalogue.contents)
-        asked = await read(exchange, endpoint, self._catalogue.contents)
-        cost = endpoint.cost.of(asked.named)
+        parsed = await read(exchange, endpoint, self._catalogue.contents)
+        cost = endpoint.cost.of(parsed.named)
         exchange.least_timeout = endpoint.cost.timeout(cost)
         await self._count(exchange, endpoint, caller, cost)
-        return asked
+        return parsed
 
     async def _count(
         self, exchange: Exchange, endpoint: Endpoint, caller: Caller, cost: int = 1
@@ -99,58 +99,63 @@ class Rpc:
             caller, endpoint.endpoint_class, exchange.client, cost, endpoint.name
         )
 
-    async def _plan(self, endpoint: Endpoint, asked: Asked, caller: Caller) -> Plan:
+    async def _plan(self, endpoint: Endpoint, parsed: ParsedRequest, caller: Caller) -> Plan:
         """Choose the function, and build a statement in which the caller cannot buy time.
 
         Raises PGRST202 if no function matches, and SR104 if the statement could be slow.
         """
         try:
-            found = plan(endpoint, asked) or await self._plan_again(endpoint, asked, caller)
+            found = plan(endpoint, parsed) or await self._plan_again(endpoint, parsed, caller)
         except TooCostlyError as cause:
             raise self._catalogue.contents.error("SR104", str(cause)) from None
-        if asked.shape is not WHOLE:
+        if parsed.shape is not WHOLE:
             contents = self._catalogue.contents
             if found.has_pattern and endpoint.endpoint_class in contents.priority_classes:
                 raise contents.error("SR104", _NO_PATTERN)
-            check_rows(found.function, asked.shape.preferences)
+            check_rows(found.function, parsed.shape.preferences)
         return found
 
-    async def _plan_again(self, endpoint: Endpoint, asked: Asked, caller: Caller) -> Plan:
+    async def _plan_again(self, endpoint: Endpoint, parsed: ParsedRequest, caller: Caller) -> Plan:
         """Reload the catalogue and plan again, in case the function's signature has changed."""
         await self._catalogue.reload_if_old()
         renewed = await self._catalogue.endpoint(endpoint.schema, endpoint.name)
-        found = None if renewed is None else plan(renewed, asked)
+        found = None if renewed is None else plan(renewed, parsed)
         if found is None:
             contents = self._catalogue.contents
-            raise not_found(contents, endpoint.schema, endpoint.name, asked, caller.role)
+            raise not_found(contents, endpoint.schema, endpoint.name, parsed, caller.role)
         return found
 
     async def _new_call(
-        self, exchange: Exchange, endpoint: Endpoint, asked: Asked, found: Plan, caller: Caller
+        self,
+        exchange: Exchange,
+        endpoint: Endpoint,
+        parsed: ParsedRequest,
+        found: Plan,
+        caller: Caller,
     ) -> Call:
         """Combine a plan with the caller's session and the headers of the request."""
         # Look up the session only now, so that a slowly sent body cannot outlast it.
         caller = await self._admission.with_session(caller, endpoint.session_rule)
-        received, arguments = exchange.received, asked.body
+        received, arguments = exchange.received, parsed.body
         if arguments is None:
-            arguments = texts(found.function, asked.named, self._catalogue.contents)
+            arguments = texts(found.function, parsed.named, self._catalogue.contents)
         call = Call(
             endpoint,
             found,
-            asked.named,
+            parsed.named,
             arguments,
             caller,
             exchange.running.trace,
             exchange.method,
             exchange.path,
             _headers_json(received),
-            _settings(asked, found, received),
+            _settings(parsed, found, received),
             reads=exchange.method != "POST" or not found.function.is_volatile,
             least_timeout=exchange.least_timeout,
         )
         if call.reads:
             call.after = self._required_position(received.get(consistency.HEADER))
-        elif asked.shape.preferences.is_undone:
+        elif parsed.shape.preferences.is_undone:
             call.is_undone = True
         else:
             call.key = _idempotency_key(received.get(KEY_HEADER))
@@ -222,9 +227,11 @@ def _headers_json(received: dict[bytes, bytes]) -> str:
     ).decode()
 
 
-def _settings(asked: Asked, found: Plan, received: dict[bytes, bytes]) -> dict[str, str] | None:
+def _settings(
+    parsed: ParsedRequest, found: Plan, received: dict[bytes, bytes]
+) -> dict[str, str] | None:
     """Return the extra PostgreSQL settings that this request needs, or None."""
-    shape, cookies = asked.shape, received.get(b"cookie")
+    shape, cookies = parsed.shape, received.get(b"cookie")
     if shape is WHOLE and cookies is None:
         return None
     settings = {}
@@ -234,7 +241,7 @@ def _settings(asked: Asked, found: Plan, received: dict[bytes, bytes]) -> dict[s
         settings["TimeZone"] = shape.preferences.timezone
     if found.has_pattern:
         settings["request.has_pattern"] = "on"  # `core.lock_walker` then refuses its lock.
-    if found.function.is_paged_list and not shape.is_whole and asked.named.get("limit") is None:
+    if found.function.is_paged_list and not shape.is_whole and parsed.named.get("limit") is None:
         # Turn off the function's default page size (core.page_size), so that the request's filters
         # and ordering apply to all rows rather than to the first page.
         settings["request.whole_list"] = "on"

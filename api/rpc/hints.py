@@ -5,7 +5,7 @@ from difflib import get_close_matches
 from api.catalogue.cache import Contents
 from api.catalogue.functions import Function
 from api.rpc.body import JSON_TYPE
-from api.rpc.read import Asked
+from api.rpc.read import ParsedRequest
 from api.shared.errors import RequestError
 
 _MIN_SIMILARITY = 0.6
@@ -14,14 +14,16 @@ _MAX_CANDIDATES = 500
 _MAX_COMPARED = 200
 
 
-def not_found(contents: Contents, schema: str, name: str, asked: Asked, role: str) -> RequestError:
+def not_found(
+    contents: Contents, schema: str, name: str, request: ParsedRequest, role: str
+) -> RequestError:
     """Return the 404 error for a call that matches no function.
 
-    If `asked` has a content type, the error also says that we looked for a function that takes the
-    whole request body as its only, unnamed parameter.
+    If `request` has a content type, the error also says that we looked for a function that takes
+    the whole request body as its only, unnamed parameter.
     """
-    called, given = f"{schema}.{name}", ", ".join(sorted(asked.named))
-    content_type = asked.content_type
+    called, given = f"{schema}.{name}", ", ".join(sorted(request.named))
+    content_type = request.content_type
     whole = content_type and content_type.decode().rpartition("/")[2]
     is_named = content_type in (None, JSON_TYPE)
     if is_named:
@@ -42,7 +44,7 @@ def not_found(contents: Contents, schema: str, name: str, asked: Asked, role: st
         f"Could not find the function {message} in the schema cache",
         f"Searched for the function {called} {searched}, but no matches were found in the schema "
         "cache.",
-        asked.hint or (_suggestion(contents, schema, name, given, role) if is_named else None),
+        request.hint or (_suggestion(contents, schema, name, given, role) if is_named else None),
     )
 
 

@@ -48,12 +48,12 @@ def media(accept: bytes | None) -> Media:
     """Return the client's preferred supported type. Raises PGRST107 if there is none."""
     if accept is None or accept in _PLAIN:
         return AS_JSON
-    asked = accept.decode("latin-1")
-    for name, parameters in sorted(map(_split, asked.split(",")), key=_quality, reverse=True):
+    accepted = accept.decode("latin-1")
+    for name, parameters in sorted(map(_split, accepted.split(",")), key=_quality, reverse=True):
         found = (_AVAILABLE_STRIPPED if _STRIPPED in parameters else _AVAILABLE).get(name)
         if found is not None and _quality((name, parameters)) > 0:
             return found
-    raise RequestError(406, "PGRST107", f"None of these media types are available: {asked}")
+    raise RequestError(406, "PGRST107", f"None of these media types are available: {accepted}")
 
 
 def _split(kind: str) -> tuple[str, list[str]]:

@@ -11,10 +11,10 @@ from api.catalogue.cache import Contents
 from api.catalogue.functions import Endpoint, Function
 from api.catalogue.sql import literal, quoted
 from api.rpc import query
-from api.rpc.allowance import Allowance
 from api.rpc.body import JSON_TYPE, parsed
+from api.rpc.cost_limit import CostLimit
 from api.rpc.preferences import Preferences
-from api.rpc.read import Asked
+from api.rpc.read import ParsedRequest
 from api.rpc.shape import Shape
 from api.shared.errors import RequestError
 from common.json_depth import is_too_deep
@@ -80,22 +80,22 @@ class Plan(NamedTuple):
     """Whether the query filters by a pattern or a text search of the caller's."""
 
 
-def plan(endpoint: Endpoint, asked: Asked) -> Plan | None:
+def plan(endpoint: Endpoint, request: ParsedRequest) -> Plan | None:
     """Return the plan for a request, or None if no function takes these arguments.
 
     Raises TooCostlyError if the request's options could take too long.
     """
     # An argument that the SQL call omits gets its default, although it stays in the JSON.
-    unset = {name for name in endpoint.defaulted if asked.named.get(name) is None}
-    names = frozenset(asked.named) - unset
-    if not asked.shape.is_whole:
-        return _plan(endpoint, asked, names)
+    unset = {name for name in endpoint.defaulted if request.named.get(name) is None}
+    names = frozenset(request.named) - unset
+    if not request.shape.is_whole:
+        return _plan(endpoint, request, names)
     if endpoint.leaves_out:
         names &= endpoint.names
-    key = (names, asked.content_type)
+    key = (names, request.content_type)
     found: Plan | None = endpoint.plans.get(key)
     if found is None:
-        found = _plan(endpoint, asked, names)
+        found = _plan(endpoint, request, names)
         # Cache the plan only if the endpoint knows all the argument names. Otherwise callers could
         # grow the cache without bound by inventing names.
         if found is not None and names <= endpoint.names:
@@ -130,19 +130,19 @@ def texts(function: Function, named: Mapping[str, Any], contents: Contents) -> s
     return orjson.dumps(given).decode()
 
 
-def _plan(endpoint: Endpoint, asked: Asked, names: frozenset[str]) -> Plan | None:
+def _plan(endpoint: Endpoint, request: ParsedRequest, names: frozenset[str]) -> Plan | None:
     if endpoint.leaves_out:
         [function] = endpoint.functions
         names = names & function.types.keys() | function.required | {"left_out"}
         types = literal(orjson.dumps(function.types).decode())
         usable = f"core.usable_arguments($9, {types})"
-        return _planned(function, *function.call(names), usable, asked.shape)
-    found = endpoint.taking(names) if asked.content_type in (None, JSON_TYPE) else None
+        return _planned(function, *function.call(names), usable, request.shape)
+    found = endpoint.taking(names) if request.content_type in (None, JSON_TYPE) else None
     if found is not None:
-        return _planned(found, *found.call(names), found.checked(names), asked.shape)
-    found = endpoint.taking_body(asked.content_type) if asked.content_type else None
+        return _planned(found, *found.call(names), found.checked(names), request.shape)
+    found = endpoint.taking_body(request.content_type) if request.content_type else None
     if found is not None:
-        return _planned(found, *found.call_with_body(), "$9", asked.shape)
+        return _planned(found, *found.call_with_body(), "$9", request.shape)
     return None
 
 
@@ -150,9 +150,9 @@ def _planned(function: Function, call: str, source: str, arguments: str, shape: 
     """Return the plan that runs the call and gives its result the requested shape."""
     if shape.is_whole:
         return Plan(function, _whole(function, call, source), arguments, is_whole=True)
-    allowance = Allowance()
-    text = _shaped(function, call, source, shape, allowance)
-    return Plan(function, text, arguments, is_whole=False, has_pattern=allowance.has_pattern)
+    cost_limit = CostLimit()
+    text = _shaped(function, call, source, shape, cost_limit)
+    return Plan(function, text, arguments, is_whole=False, has_pattern=cost_limit.has_pattern)
 
 
 def _whole(function: Function, call: str, source: str) -> str:
@@ -167,10 +167,10 @@ def _whole(function: Function, call: str, source: str) -> str:
     return f"select {value}{count} from {f'{source}, lateral ' if source else ''}{rows}"
 
 
-def _shaped(function: Function, call: str, source: str, shape: Shape, allowance: Allowance) -> str:
+def _shaped(function: Function, call: str, source: str, shape: Shape, cost_limit: CostLimit) -> str:
     """Return a query that filters, orders, pages and counts the result of a single call."""
     relation = quoted(function.relation)
-    columns = query.columns(relation, shape.select, allowance)
+    columns = query.columns(relation, shape.select, cost_limit)
     if function.list_columns:
         types = ", ".join(f"{quoted(name)} {kind}" for name, kind in function.list_columns.items())
         call = f"json_to_recordset({call}::json) as items ({types})"
@@ -183,14 +183,14 @@ def _shaped(function: Function, call: str, source: str, shape: Shape, allowance:
         value = f"{call}::text" if function.is_void else call
         answered = f"select {value} as {_ONE_VALUE}" + (f" from {source}" if source else "")
     conditions = " and ".join(
-        query.logic(relation, name, text, allowance)
+        query.logic(relation, name, text, cost_limit)
         if name.rpartition(".")[2] in ("and", "or")
-        else query.condition(relation, name, text, allowance)
+        else query.condition(relation, name, text, cost_limit)
         for name, text in shape.conditions
     )
     chosen = f"from answered as {relation}" + (f" where {conditions}" if conditions else "")
     total = f"(select count(*) {chosen})" if shape.preferences.counts else "null::bigint"
-    order = f" order by {query.order(relation, shape.order, allowance)}" if shape.order else ""
+    order = f" order by {query.order(relation, shape.order, cost_limit)}" if shape.order else ""
     limit = "" if shape.limit is None else f" limit {shape.limit}"
     offset = f" offset {shape.offset}" if shape.offset else ""
     # After `limit=0`, or a filter that is always false, PostgreSQL would not call the function, and

@@ -39,13 +39,13 @@ def preferences(prefer: bytes) -> Preferences:
     """Parse the header. With `handling=strict`, raise PGRST122 for unknown preferences."""
     found: dict[str, str] = {}
     unknown = []
-    for asked in prefer.decode("latin-1").split(","):
-        name, _, value = asked.strip().partition("=")
+    for preference in prefer.decode("latin-1").split(","):
+        name, _, value = preference.strip().partition("=")
         is_known = value in _VALUES.get(name, ()) or _is_valid_free_form(name, value)
         if is_known:
             found.setdefault(name, value)
-        elif asked.strip():
-            unknown.append(asked.strip())
+        elif preference.strip():
+            unknown.append(preference.strip())
     is_strict = found.get("handling") == "strict"
     if unknown and is_strict:
         raise RequestError(

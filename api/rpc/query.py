@@ -2,7 +2,7 @@
 
 The syntax is described at https://docs.postgrest.org/en/stable/references/api/tables_views.html.
 `relation` is the quoted SQL name of the rows being queried. PostgreSQL checks that the columns
-exist, and infers each literal's type from its column. `allowance` counts whatever could be slow.
+exist, and infers each literal's type from its column. `cost_limit` counts whatever could be slow.
 """
 
 import re
@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import NoReturn, TypeVar
 
 from api.catalogue.sql import literal, quoted
-from api.rpc.allowance import Allowance
+from api.rpc.cost_limit import CostLimit
 from api.shared.errors import RequestError
 
 _Found = TypeVar("_Found")
@@ -76,9 +76,9 @@ def is_filter(text: str) -> bool:
 class _Scanner:
     """A left-to-right parser. Syntax errors raise PGRST100."""
 
-    def __init__(self, relation: str, text: str, what: str, allowance: Allowance) -> None:
+    def __init__(self, relation: str, text: str, what: str, cost_limit: CostLimit) -> None:
         self.relation = relation
-        self.allowance = allowance
+        self.cost_limit = cost_limit
         self._text = text
         self._what = what
         self._at = 0
@@ -138,7 +138,7 @@ class _Scanner:
         name = self.name()
         sql = f"{self.relation}.{quoted(name)}"
         if self._text.startswith("->", self._at):
-            self.allowance.count_copy()
+            self.cost_limit.count_copy()
             sql = f"to_jsonb({sql})"
         depth = 0
         while (arrow := self.take(_ARROW)) is not None:
@@ -166,20 +166,20 @@ class _Scanner:
         return found
 
 
-def columns(relation: str, text: str, allowance: Allowance) -> str:
+def columns(relation: str, text: str, cost_limit: CostLimit) -> str:
     """Translate the `select` parameter to an SQL select list."""
     if not text:
         return ""  # An empty `select` returns rows without columns.
-    scanner = _Scanner(relation, text, "select parameter", allowance)
+    scanner = _Scanner(relation, text, "select parameter", cost_limit)
 
     def one() -> str:
         if scanner.skip("*"):
-            allowance.count_selected("*")
+            cost_limit.count_selected("*")
             return f"{relation}.*"
         sql, name = scanner.column()
         if scanner.take(_ALIAS):
             sql, _ = scanner.column()
-        allowance.count_selected(sql)
+        cost_limit.count_selected(sql)
         if scanner.skip("::"):
             sql = _cast(scanner, sql)
         if scanner.take(_AGGREGATE):
@@ -199,13 +199,13 @@ def columns(relation: str, text: str, allowance: Allowance) -> str:
 
 def names(text: str) -> list[str]:
     """Parse the `columns` parameter: the keys of the JSON body that are used as arguments."""
-    scanner = _Scanner("", text, "columns parameter", Allowance())
+    scanner = _Scanner("", text, "columns parameter", CostLimit())
     return scanner.all(scanner.name)
 
 
-def order(relation: str, text: str, allowance: Allowance) -> str:
+def order(relation: str, text: str, cost_limit: CostLimit) -> str:
     """Translate the `order` parameter to an SQL ORDER BY list."""
-    scanner = _Scanner(relation, text, "order", allowance)
+    scanner = _Scanner(relation, text, "order", cost_limit)
 
     def one() -> str:
         sql, _ = scanner.column()
@@ -219,18 +219,18 @@ def order(relation: str, text: str, allowance: Allowance) -> str:
     return ", ".join(scanner.all(one))
 
 
-def condition(relation: str, name: str, text: str, allowance: Allowance) -> str:
+def condition(relation: str, name: str, text: str, cost_limit: CostLimit) -> str:
     """Translate a filter such as `risk=gt.4` to an SQL condition."""
-    column, _ = _Scanner(relation, name, "tree path", allowance).column()
-    scanner = _Scanner(relation, text, "filter", allowance)
+    column, _ = _Scanner(relation, name, "tree path", cost_limit).column()
+    scanner = _Scanner(relation, text, "filter", cost_limit)
     found = _operation(scanner, column, lambda scanner: scanner.rest())
     scanner.end()
     return found
 
 
-def logic(relation: str, name: str, text: str, allowance: Allowance) -> str:
+def logic(relation: str, name: str, text: str, cost_limit: CostLimit) -> str:
     """Translate an `and`, `or`, `not.and` or `not.or` parameter to an SQL condition."""
-    scanner = _Scanner(relation, text, "logic tree", allowance)
+    scanner = _Scanner(relation, text, "logic tree", cost_limit)
     is_not, operator = name.startswith("not."), name.removeprefix("not.")
     found = _joined(scanner, operator, 0)
     scanner.end()
@@ -290,7 +290,7 @@ def _comparison(
 ) -> str:
     if operator in _SEARCHES:
         language = f"{literal(modifier)}, " if modifier else ""
-        scanner.allowance.count_pattern(words := value(scanner))
+        scanner.cost_limit.count_pattern(words := value(scanner))
         search = f"{_SEARCHES[operator]}({language}{literal(words)})"
         return f"to_tsvector({language}{column}::text) @@ {search}"
     if operator == "in" and modifier is None:
@@ -313,26 +313,26 @@ def _comparison(
     if operator not in _PATTERNS:
         operand = literal(text)
     elif modifier is None:
-        operand = _pattern(operator, text, scanner.allowance)
+        operand = _pattern(operator, text, scanner.cost_limit)
     else:
         # Write the array ourselves, so that PostgreSQL runs exactly what we have checked.
-        patterns = (_pattern(operator, each, scanner.allowance) for each in _elements(text))
+        patterns = (_pattern(operator, each, scanner.cost_limit) for each in _elements(text))
         operand = f"array[{', '.join(patterns)}]::text[]"
     if modifier is not None:
         operand = f"{modifier} ({operand})"
     return f"{column} {_OPERATORS[operator]} {operand}"
 
 
-def _pattern(operator: str, text: str, allowance: Allowance) -> str:
+def _pattern(operator: str, text: str, cost_limit: CostLimit) -> str:
     """Count a pattern, and return it as an SQL literal."""
     is_regular = operator in ("match", "imatch")
-    allowance.count_pattern(text, is_regular=is_regular)
+    cost_limit.count_pattern(text, is_regular=is_regular)
     return literal(text if is_regular else text.replace("*", "%"))
 
 
 def _elements(array: str) -> list[str]:
     """Parse an array of texts, such as `{a*,"b,c"}`."""
-    scanner = _Scanner("", array.strip(), "list of patterns", Allowance())
+    scanner = _Scanner("", array.strip(), "list of patterns", CostLimit())
 
     def one() -> str:
         found = scanner.take(_ELEMENT) or scanner.fail("a pattern")

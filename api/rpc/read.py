@@ -38,7 +38,7 @@ Pairs = list[tuple[str, str]]
 
 
 @dataclass(slots=True)
-class Asked:
+class ParsedRequest:
     """A parsed request."""
 
     named: Mapping[str, Any]
@@ -54,11 +54,11 @@ class Asked:
     """Advice for the caller if no function matches: the body looks like mislabelled JSON."""
 
 
-async def read(exchange: Exchange, endpoint: Endpoint | None, contents: Contents) -> Asked:
+async def read(exchange: Exchange, endpoint: Endpoint | None, contents: Contents) -> ParsedRequest:
     """Parse a request. `endpoint` is None if no function has the requested name."""
     if exchange.method != "POST":
         arguments, _, wanted = _options(exchange, endpoint)
-        return Asked(_named(arguments, endpoint), None, shape=wanted)
+        return ParsedRequest(_named(arguments, endpoint), None, shape=wanted)
     limit = None if endpoint is None else endpoint.body_limit
     body = await whole_body(exchange.received, exchange.receive, contents, limit)
     if endpoint is not None and endpoint.leaves_out:
@@ -73,7 +73,7 @@ def in_address(query: bytes, endpoint: Endpoint | None) -> dict[str, Any]:
 
 def _read_post(
     body: bytes, exchange: Exchange, endpoint: Endpoint | None, contents: Contents
-) -> Asked:
+) -> ParsedRequest:
     """Parse a POST by its content type."""
     kind = content_type(exchange.received)
     if kind == JSON_TYPE:
@@ -85,7 +85,7 @@ def _read_post(
             if endpoint is not None and endpoint.is_call_for_help(value):
                 value = _usable(value, endpoint)
                 body = orjson.dumps(value)
-            return Asked(value, body.decode(), kind, wanted)
+            return ParsedRequest(value, body.decode(), kind, wanted)
         return _from_non_object(value, body, endpoint, wanted)
     if kind != FORM and kind not in _WHOLE_TYPES:
         raise unacceptable(kind)
@@ -93,8 +93,8 @@ def _read_post(
     wanted, _ = _post_options(exchange, endpoint, named, contents)
     hint = JSON_HINT if body.lstrip().startswith((b"{", b"[")) else None
     if kind == FORM:
-        return Asked(named, None, shape=wanted, hint=hint)
-    return Asked({}, _json_of(body, kind), kind, wanted, hint)
+        return ParsedRequest(named, None, shape=wanted, hint=hint)
+    return ParsedRequest({}, _json_of(body, kind), kind, wanted, hint)
 
 
 def _usable(named: Mapping[str, Any], endpoint: Endpoint) -> dict[str, Any]:
@@ -114,7 +114,7 @@ def _usable(named: Mapping[str, Any], endpoint: Endpoint) -> dict[str, Any]:
 
 def _read_leniently(
     body: bytes, exchange: Exchange, endpoint: Endpoint, contents: Contents
-) -> Asked:
+) -> ParsedRequest:
     """Parse a POST leniently, so that a request such as an SOS does not fail because of its format.
 
     The body may be JSON under any content type, a form, or empty. Unlike in other POSTs, arguments
@@ -138,7 +138,7 @@ def _read_leniently(
         for name, value in sent.items()
         if name in endpoint.names or name in unknown
     }
-    return Asked(named, orjson.dumps(named).decode())
+    return ParsedRequest(named, orjson.dumps(named).decode())
 
 
 def _post_options(
@@ -218,7 +218,9 @@ def _named(pairs: Iterable[tuple[str, str]], endpoint: Endpoint | None) -> dict[
     return named
 
 
-def _from_non_object(value: Any, body: bytes, endpoint: Endpoint | None, wanted: Shape) -> Asked:
+def _from_non_object(
+    value: Any, body: bytes, endpoint: Endpoint | None, wanted: Shape
+) -> ParsedRequest:
     """Read a JSON body that is not an object.
 
     If the body is an array of objects, they must all have the same keys. If the function has an
@@ -229,14 +231,14 @@ def _from_non_object(value: Any, body: bytes, endpoint: Endpoint | None, wanted:
     if are_objects and any(entry.keys() != value[0].keys() for entry in value):
         raise RequestError(400, "PGRST102", "All object keys must match")
     if endpoint is not None and endpoint.taking_body(JSON_TYPE) is not None:
-        return Asked({}, body.decode(), JSON_TYPE, wanted)
+        return ParsedRequest({}, body.decode(), JSON_TYPE, wanted)
     if not are_objects:
         raise no_arguments()
     first = _first(value)
-    return Asked(first, orjson.dumps(first).decode(), shape=wanted)
+    return ParsedRequest(first, orjson.dumps(first).decode(), shape=wanted)
 
 
-def _from_columns(value: Any, keys: list[str], wanted: Shape) -> Asked:
+def _from_columns(value: Any, keys: list[str], wanted: Shape) -> ParsedRequest:
     """Apply the `columns` query parameter: take only the listed `keys` of the body as arguments. A
     key that the body lacks becomes a null argument.
     """
@@ -244,7 +246,7 @@ def _from_columns(value: Any, keys: list[str], wanted: Shape) -> Asked:
     if not isinstance(value, dict):
         raise no_arguments()
     named = {key: value.get(key) for key in keys}
-    return Asked(named, orjson.dumps(named).decode(), shape=wanted)
+    return ParsedRequest(named, orjson.dumps(named).decode(), shape=wanted)
 
 
 def _first(value: Any) -> Any:

@@ -149,27 +149,27 @@ class RouteEngine:
         is_for_help = function in NEVER_SHED
         read = partial(self._servers.read, timeout=timeout, after=after, is_for_help=is_for_help)
         try:
-            [[question]] = await read(plan, [arguments])
-            found = await self._search(question, timeout, is_for_help) if question else _UNKNOWN
+            [[request]] = await read(plan, [arguments])
+            found = await self._search(request, timeout, is_for_help) if request else _UNKNOWN
             if found == _UNKNOWN:
                 return None
-            [[answer]] = await read(tell, [question, found.decode()])
+            [[answer]] = await read(tell, [request, found.decode()])
         except asyncpg.PostgresError:
             return None
         return str(answer) if answer is not None else None
 
-    async def _search(self, question: str, timeout: float, is_for_help: bool) -> bytes:
+    async def _search(self, request: str, timeout: float, is_for_help: bool) -> bytes:
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(_HELP_WAIT if is_for_help else max(timeout, _LEAST_WAIT)):
-                return await self._ask(question.encode())
+                return await self._ask(request.encode())
         if is_for_help:
             return _UNKNOWN
         SHED.labels("routes").inc()
         raise OverloadedError
 
-    async def _ask(self, question: bytes) -> bytes:
+    async def _ask(self, request: bytes) -> bytes:
         # The engine would hang up on a longer request, which ends everybody else's searches too.
-        if (watched := self._connection) is None or len(question) >= LONGEST_REQUEST:
+        if (watched := self._connection) is None or len(request) >= LONGEST_REQUEST:
             return _UNKNOWN
         try:
             line = self._idle.pop() if self._idle else await self._connect()
@@ -179,7 +179,7 @@ class RouteEngine:
             line.abort()
         self._busy.add(line)
         try:
-            found = await line.ask(question)
+            found = await line.ask(request)
         except asyncio.CancelledError:
             line.abort()  # This makes the engine drop the search.
             raise
@@ -231,12 +231,12 @@ class _Connection(asyncio.Protocol):
         self._waiting: deque[asyncio.Future[bytes]] = deque()
         self._buffer = bytearray()
 
-    async def ask(self, question: bytes) -> bytes:
+    async def ask(self, request: bytes) -> bytes:
         """Send a request and return the response, or `_UNKNOWN` if the connection is lost."""
         if self.is_lost.is_set():
             return _UNKNOWN
         # Send before creating the future, so that the engine can start meanwhile.
-        self._transport.write(question + b"\n")
+        self._transport.write(request + b"\n")
         answer: asyncio.Future[bytes] = self._loop.create_future()
         self._waiting.append(answer)
         return await answer

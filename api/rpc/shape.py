@@ -95,10 +95,10 @@ def _page(choices: dict[str, str], rows: bytes | None) -> tuple[int, int | None]
         details = "Limit should be greater than or equal to zero."
         raise RequestError(416, "PGRST103", _UNSATISFIABLE, details)
     offset = max(offset, 0)
-    asked = _RANGE.fullmatch(rows) if rows else None
-    if asked is None:  # Ignore a Range that we cannot parse, as HTTP requires.
+    matched = _RANGE.fullmatch(rows) if rows else None
+    if matched is None:  # Ignore a Range that we cannot parse, as HTTP requires.
         return offset, limit
-    first, last = int(asked[1]), int(asked[2]) if asked[2] else None
+    first, last = int(matched[1]), int(matched[2]) if matched[2] else None
     if last is not None and last < first:
         details = (
             "The lower boundary must be lower than or equal to the upper boundary in the Range "

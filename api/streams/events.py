@@ -47,14 +47,14 @@ class Events:
         if scope["method"] != "GET":
             raise RequestError(405, "PGRST117", "The method must be GET", headers={"allow": "GET"})
         headers = dict(scope["headers"])
-        asked = dict(parse_qsl(scope["query_string"].decode("latin-1")))
+        params = dict(parse_qsl(scope["query_string"].decode("latin-1")))
         stream = _Stream(self._live)
         try:
-            if asked.get("once") == "true":
-                snapshot = await self._once(headers, asked)
+            if params.get("once") == "true":
+                snapshot = await self._once(headers, params)
                 await response(200, [JSON, PRIVATE, NOSNIFF], snapshot)(scope, receive, send)
                 return
-            await stream.begin(headers, asked)
+            await stream.begin(headers, params)
             self._streams.add(stream)
             await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
             await stream.run(receive, send)
@@ -64,10 +64,10 @@ class Events:
             self._streams.discard(stream)
             stream.leave()
 
-    async def _once(self, headers: dict[bytes, bytes], asked: dict[str, str]) -> bytes:
+    async def _once(self, headers: dict[bytes, bytes], params: dict[str, str]) -> bytes:
         """Return one snapshot of a walk instead of a stream. Raises RequestError or ClosedError."""
         guest = await _guest(self._live, headers)
-        return await self._live.look(guest, _topic(guest, asked), _last_seq(headers, asked))
+        return await self._live.look(guest, _topic(guest, params), _last_seq(headers, params))
 
     def _refusal(self, error: ClosedError) -> RequestError:
         if error.code == codes.NO_SHARE:
@@ -92,14 +92,16 @@ class _Stream:
         self._ended: tuple[int, str] | None = None
         self._news = asyncio.Event()
 
-    async def begin(self, headers: dict[bytes, bytes], asked: dict[str, str]) -> None:
+    async def begin(self, headers: dict[bytes, bytes], params: dict[str, str]) -> None:
         """Authenticate the client and subscribe. Raises RequestError or ClosedError."""
         guest = await _guest(self._live, headers)
-        last_seq = _last_seq(headers, asked)
+        last_seq = _last_seq(headers, params)
         if not self._live.register(self, guest):
             raise ClosedError(codes.TOO_SLOW, "This link has too many watchers. Retry later.")
         self._guest = guest
-        self._subscription = await self._live.subscribe(self, guest, _topic(guest, asked), last_seq)
+        self._subscription = await self._live.subscribe(
+            self, guest, _topic(guest, params), last_seq
+        )
         self._limit = SLOW_LIMIT + self._size
 
     async def run(self, receive: Receive, send: Send) -> None:
@@ -198,16 +200,16 @@ async def _guest(live: FanOut, headers: dict[bytes, bytes]) -> Guest:
     return await live.access.guest(authorization)
 
 
-def _topic(guest: Guest, asked: dict[str, str]) -> str | None:
+def _topic(guest: Guest, params: dict[str, str]) -> str | None:
     """Return the requested topic. For a share link, the default is the link's walk."""
-    if "topic" not in asked and guest.share is not None:
+    if "topic" not in params and guest.share is not None:
         return f"journey:{guest.share.journey_id}"
-    return asked.get("topic")
+    return params.get("topic")
 
 
-def _last_seq(headers: dict[bytes, bytes], asked: dict[str, str]) -> object:
+def _last_seq(headers: dict[bytes, bytes], params: dict[str, str]) -> object:
     """Return the last sequence number that the client has seen, from the Last-Event-ID header or
     the `last_seq` parameter. A non-numeric value is returned as text, so that `FanOut` rejects it.
     """
-    since = headers.get(b"last-event-id", b"").decode("latin-1") or asked.get("last_seq")
+    since = headers.get(b"last-event-id", b"").decode("latin-1") or params.get("last_seq")
     return int(since) if since and since.isdecimal() else since

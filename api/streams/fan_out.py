@@ -159,13 +159,13 @@ class FanOut:
         Return the topic's kind and id, the sequence number after which messages are to be sent, and
         the size of the grid that positions are rounded to.
         """
-        kind, found, since = self._asked(name, last_seq)
+        kind, found, since = self._parse_request(name, last_seq)
         allowed = await self.access.check(guest, kind, found)
         if allowed is None:
             raise self.error("SR002", str(name))
         return kind, found, max(since, allowed[0]), allowed[1]
 
-    def _asked(self, name: object, last_seq: object) -> tuple[str, UUID, int]:
+    def _parse_request(self, name: object, last_seq: object) -> tuple[str, UUID, int]:
         try:
             kind, found = topic_id(name)
         except ValueError:

@@ -136,8 +136,8 @@ class Subscriber:
                     reader.send(b"SUNSUBSCRIBE", channel)
                     self._reader_of[channel] = None
                     self._unconfirmed[channel] = 0.0
-        for channel, asked_at in list(self._unconfirmed.items()):
-            if now - asked_at > _ANSWER_S:
+        for channel, requested_at in list(self._unconfirmed.items()):
+            if now - requested_at > _ANSWER_S:
                 self._subscribe(channel)
 
     def _open(self, node: ClusterNode) -> None:

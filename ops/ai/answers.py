@@ -35,8 +35,8 @@ class Reply:
     """A response body, and the input and output tokens that it is billed for."""
 
     content: Mapping[str, Any]
-    asked: int
-    answered: int
+    input_tokens: int
+    output_tokens: int
 
 
 def generated(model: str, body: Mapping[str, Any], fault: str) -> Reply:
@@ -47,7 +47,7 @@ def generated(model: str, body: Mapping[str, Any], fault: str) -> Reply:
     level = thinking.get("thinkingLevel") or thinking.get("thinking_level")
     thought = 0 if level == "MINIMAL" else _THOUGHT_TOKENS
     prompt = words(body["contents"])
-    asked = tokens(prompt, words([body.get("systemInstruction", {})]))
+    input_tokens = tokens(prompt, words([body.get("systemInstruction", {})]))
     text, is_whole = _generate_text(prompt, settings.get("maxOutputTokens"), thought, fault)
     reason = _STOPPED.get(fault, "STOP" if is_whole else "MAX_TOKENS")
     candidate: dict[str, Any] = {"finishReason": reason, "index": 0}
@@ -63,12 +63,12 @@ def generated(model: str, body: Mapping[str, Any], fault: str) -> Reply:
         answer["candidates"] = [candidate]
     if fault != "no_usage":
         answer["usageMetadata"] = {
-            "promptTokenCount": asked,
+            "promptTokenCount": input_tokens,
             "candidatesTokenCount": tokens(text),
             "thoughtsTokenCount": thought,
-            "totalTokenCount": asked + tokens(text) + thought,
+            "totalTokenCount": input_tokens + tokens(text) + thought,
         }
-    return Reply(answer, asked, tokens(text) + thought)
+    return Reply(answer, input_tokens, tokens(text) + thought)
 
 
 def completed(body: Mapping[str, Any], fault: str) -> Reply:
@@ -83,15 +83,15 @@ def completed(body: Mapping[str, Any], fault: str) -> Reply:
         "model": f"stand-in for {body['model']}",
         "choices": [{"index": 0, "message": message, "finish_reason": reason}],
     }
-    asked, thought = tokens(*messages), _THOUGHT_TOKENS if fault == "thinking_apart" else 0
+    input_tokens, thought = tokens(*messages), _THOUGHT_TOKENS if fault == "thinking_apart" else 0
     if fault != "no_usage":
         answer["usage"] = {
-            "prompt_tokens": asked,
+            "prompt_tokens": input_tokens,
             "completion_tokens": tokens(text),
             "completion_tokens_details": {"reasoning_tokens": thought},
-            "total_tokens": asked + tokens(text) + thought,
+            "total_tokens": input_tokens + tokens(text) + thought,
         }
-    return Reply(answer, asked, tokens(text) + thought)
+    return Reply(answer, input_tokens, tokens(text) + thought)
 
 
 def google_error(status: int, name: str, message: str, *details: Any) -> Response:

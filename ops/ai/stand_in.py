@@ -226,8 +226,8 @@ class StandIn:
 
     def _count(self, reply: Reply) -> Mapping[str, Any]:
         self._stats.answered += 1
-        self._stats.input_tokens += reply.asked
-        self._stats.output_tokens += reply.answered
+        self._stats.input_tokens += reply.input_tokens
+        self._stats.output_tokens += reply.output_tokens
         return reply.content
 
     def _begin_batch(self, model: str, batch: Mapping[str, Any]) -> Response:

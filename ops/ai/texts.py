@@ -19,12 +19,12 @@ _ADVICE = {"robbery": "pocket_phone", "violence": "stay_alert", "disorder": "kee
 def written(prompt: str, *, lies: bool = False) -> str:
     """Return the JSON answer to a prompt."""
     try:
-        asked = json.loads(prompt)
+        request = json.loads(prompt)
     except ValueError:
-        asked = None
-    if isinstance(asked, dict) and "crime_names" in asked:
-        return json.dumps(_classified(asked))
-    segments = asked.get("segments", []) if isinstance(asked, dict) else []
+        request = None
+    if isinstance(request, dict) and "crime_names" in request:
+        return json.dumps(_classified(request))
+    segments = request.get("segments", []) if isinstance(request, dict) else []
     if not segments:
         return json.dumps({"segments": []})
     answers = [
@@ -38,19 +38,19 @@ def written(prompt: str, *, lies: bool = False) -> str:
     return json.dumps({"segments": answers}, ensure_ascii=False)
 
 
-def _classified(asked: Mapping[str, Any]) -> dict[str, Any]:
+def _classified(request: Mapping[str, Any]) -> dict[str, Any]:
     """Assign a category to each crime name in the prompt.
 
     A name gets the first category whose first five letters occur in the name, or else "unknown".
     """
 
     def category(name: str) -> str:
-        return next((each for each in asked["categories"] if each[:5] in name), "unknown")
+        return next((each for each in request["categories"] if each[:5] in name), "unknown")
 
     return {
         "crime_names": [
             {"number": each["number"], "category": category(each["name"])}
-            for each in asked["crime_names"]
+            for each in request["crime_names"]
         ]
     }
 

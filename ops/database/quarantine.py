@@ -305,13 +305,13 @@ def _kinds(
     Without either option, both kinds are selected. If `reason` is given, a kind that is never
     quarantined for that reason is left out.
     """
-    asked = [
+    requested = [
         kind for kind, yes in zip(KINDS, (points, crimes), strict=True) if yes or points == crimes
     ]
     known = connection.execute("select kind, reason from core.quarantine_reasons()").fetchall()
-    kinds = [kind for kind in asked if reason is None or (kind, reason) in known]
+    kinds = [kind for kind in requested if reason is None or (kind, reason) in known]
     if not kinds:
-        reasons = ", ".join(dict.fromkeys(each for kind, each in known if kind in asked))
+        reasons = ", ".join(dict.fromkeys(each for kind, each in known if kind in requested))
         raise OperatorError(f"{reason} is not a reason: choose one of {reasons}")
     return kinds
 

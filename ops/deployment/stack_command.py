@@ -164,7 +164,7 @@ def up(
     city if it has no city, and shows a sample walk. Running programs are replaced one at a time
     if their code or settings have changed, and options are saved for later runs.
     """
-    wish = first_city.Wish(osm, crime, city)
+    options = first_city.Options(osm, crime, city)
     site = publishing.Options(public, certificate, behind_proxy, acme_url, acme_email, acme_ca)
     chosen = choices.Choices(
         site, full_size, analysts, backup_to, s3_endpoint, s3_region, backup_ssh_key, from_backup
@@ -205,7 +205,7 @@ def up(
             "Nothing was restored, because this server already has data. To take them back to an "
             "earlier time, use `saferoute restore`."
         )
-    stack_summary.show(profile, _start(profile, wish, restart))
+    stack_summary.show(profile, _start(profile, options, restart))
 
 
 @app.command()
@@ -339,13 +339,13 @@ def _select_platform(*, changes: bool, makes_server: bool = False) -> None:
     settings_file.read_from(service.SETTINGS)
 
 
-def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> City | None:
+def _start(profile: Profile, options: first_city.Options, restart: bool | None) -> City | None:
     """Start all programs and load the requested files. Return the city for the sample walk."""
     with profile.lock():
         unfinished.refuse_unfinished(profile)
         startup.start_or_update(profile, restart)
         demo_folder = None if stack_summary.is_public(profile) else profile.folder / "demo"
-        city = first_city.load(settings().owner_conninfo, wish, demo_folder)
+        city = first_city.load(settings().owner_conninfo, options, demo_folder)
         databases.wait_for_replay(profile)
         if city:
             route_engine.wait_for_streets(profile)

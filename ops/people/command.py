@@ -305,13 +305,13 @@ def _show(found: dict[str, Any], unregistered: list[str], as_json: bool) -> None
         if "removed" in entry
     ]
     console.show(rows, as_json=False, title=f"Receipt {found['erasure_id']}")
-    asked = ["the primary", *(f"the standby {name}" for name in found["proof"]["asked"])]
+    servers = ["the primary", *(f"the standby {name}" for name in found["proof"]["asked"])]
     verdict = "nothing of this person is left"
     if unregistered:
         verdict = (
             f"the registered tables are clean, but rows may remain in {', '.join(unregistered)}"
         )
-    typer.echo(f"Checked {' and '.join(asked)}: {verdict}.")
+    typer.echo(f"Checked {' and '.join(servers)}: {verdict}.")
     for name, lsn in found["proof"]["replayed"].items():
         typer.echo(f"Replica {name} has replayed the erasure (at WAL position {lsn}).")
     for slot in found["proof"].get("unchecked_subscribers", []):

@@ -50,7 +50,7 @@ def replicas(
     they have replayed the erasure, because they then have the same rows as the primary.
     """
     deadline = time.monotonic() + seconds
-    asked: dict[str, int] = {}
+    rows_by_standby: dict[str, int] = {}
     problems = []
     for host, port in settings().hosts:
         name = f"{host}:{port}"
@@ -63,7 +63,7 @@ def replicas(
             continue
         if rows is None:
             continue
-        asked[name] = max(rows, 0)
+        rows_by_standby[name] = max(rows, 0)
         if rows:
             problems.append(
                 f"the standby {name} has not replayed the erasure ({lsn}) yet"
@@ -76,7 +76,10 @@ def replicas(
         for name, at, is_there in streaming
         if not is_there
     ]
-    evidence: dict[str, Any] = {"asked": asked, "replayed": {name: at for name, at, _ in streaming}}
+    evidence: dict[str, Any] = {
+        "asked": rows_by_standby,
+        "replayed": {name: at for name, at, _ in streaming},
+    }
     if unchecked := standbys.subscribers(connection):
         evidence["unchecked_subscribers"] = unchecked
     return evidence, problems

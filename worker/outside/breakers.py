@@ -140,7 +140,7 @@ alarm is sent anyway.
 def _begin(
     service: Service, account: str, within_s: float, is_alarm: bool, cost: int, max_wait_s: float
 ) -> Mapping[str, Any]:
-    asked = (
+    arguments = (
         "begin_outbound",
         service.name,
         account,
@@ -155,10 +155,10 @@ def _begin(
     try:
         if is_alarm:
             found: Mapping[str, Any] = (
-                _turn_threads().submit(database.call, *asked).result(_ALARM_TURN_TIMEOUT_S)
+                _turn_threads().submit(database.call, *arguments).result(_ALARM_TURN_TIMEOUT_S)
             )
         else:
-            found = database.call(*asked)
+            found = database.call(*arguments)
     except (psycopg.Error, TimeoutError) as error:
         _LOG.warning(
             "[outbound.check_failed] Could not check the rate limit of %s in PostgreSQL (%s). "

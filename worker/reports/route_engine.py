@@ -19,23 +19,23 @@ def walks(route: str, at: str | None) -> Any:
     psycopg.Error.
     """
     try:
-        question = database.call("plan_walks", route, at)
+        request = database.call("plan_walks", route, at)
     except psycopg.Error:
         # The engine's query could not be built, so skip the engine. The SQL function
         # `tasks.format_walks` then runs `safe_routes` in PostgreSQL, which tries other street maps
         # or raises the error to our caller.
-        question = None
-    found = _ask(question) if question else None
-    return database.call("format_walks", route, at, question, found)
+        request = None
+    found = _ask(request) if request else None
+    return database.call("format_walks", route, at, request, found)
 
 
-def _ask(question: str) -> str | None:
+def _ask(request: str) -> str | None:
     """Send a query to the engine. Return None if it is not running or has no answer."""
     try:
         with socket.socket(socket.AF_UNIX) as line:
             line.settimeout(_TIMEOUT_S)
             line.connect(str(settings().route_engine))
-            line.sendall(f"{question}\n".encode())
+            line.sendall(f"{request}\n".encode())
             with line.makefile(encoding="utf-8") as answers:
                 answer = answers.readline()
     except OSError:

@@ -98,10 +98,10 @@ class Outbound:
         self, service: Service, within_s: float, until: float
     ) -> Mapping[str, Any]:
         deadline = timedelta(seconds=within_s)
-        asked = (service.name, deadline, service.per_second, service.burst)
+        arguments = (service.name, deadline, service.per_second, service.burst)
         try:
             async with asyncio.timeout_at(until):
-                [row] = await self._servers.write(_BEGIN, asked, within_s)
+                [row] = await self._servers.write(_BEGIN, arguments, within_s)
         except (TimeoutError, RequestError, asyncpg.PostgresError):
             raise NoAnswerError(
                 "skipped the routing engine, as PostgreSQL is unavailable"

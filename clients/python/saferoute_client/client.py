@@ -183,8 +183,8 @@ class LiveClient:
         try:
             while True:
                 await self._connect_once()
-                wished, self._requested_pause = self._requested_pause, None
-                await asyncio.sleep(pause(self._failures) if wished is None else wished)
+                requested, self._requested_pause = self._requested_pause, None
+                await asyncio.sleep(pause(self._failures) if requested is None else requested)
                 self._failures += 1
         except Exception as error:
             self._fail(error)

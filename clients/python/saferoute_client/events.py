@@ -45,10 +45,10 @@ async def _frames(
     client: httpx.AsyncClient, url: str, topic: str, token: Token, since: int | None
 ) -> AsyncGenerator[dict[str, Any], None]:
     """Yield the frames of one stream. Raise RefusedError if reconnecting cannot help."""
-    asked = {"topic": topic} if since is None else {"topic": topic, "last_seq": str(since)}
+    params = {"topic": topic} if since is None else {"topic": topic, "last_seq": str(since)}
     with contextlib.suppress(httpx.TransportError, OSError):
         headers = await authorization(token)
-        async with client.stream("GET", url, params=asked, headers=headers) as response:
+        async with client.stream("GET", url, params=params, headers=headers) as response:
             if response.status_code in BUSY or response.is_server_error:
                 return
             if response.status_code != httpx.codes.OK:

@@ -64,7 +64,7 @@ class Guess:
             await asyncio.wait([self._task], timeout=self._left_s(LIMIT_S if is_closing else ASK_S))
 
     def _left_s(self, limit_s: float) -> float:
-        return max(0, self._doubt.asked_at + limit_s - time.monotonic())
+        return max(0, self._doubt.requested_at + limit_s - time.monotonic())
 
     async def _follow(self) -> None:
         answer = self._doubt.answer

@@ -39,7 +39,7 @@ class Doubt:
 
     person: str
     token: str | None
-    asked_at: float
+    requested_at: float
     """By the monotonic clock."""
     answer: asyncio.Future[str | None]
     """The token that the function gives in the end, or None."""
@@ -100,7 +100,7 @@ class Provider:
         self._on_person = on_person
         self._given = given
         self._values = values
-        self._asked = self._answered = 0
+        self._requested = self._answered = 0
         self._asking: set[asyncio.Task[str | None]] = set()
         self._open: dict[asyncio.Future[str | None], float] = {}  # With the times of asking.
         # This person has signed out. The function may still return her token for a while, so a
@@ -124,7 +124,7 @@ class Provider:
         known = self.known_owner()
         if isinstance(self._given, str):
             return known
-        asked_at, answer = time.monotonic(), asyncio.get_running_loop().create_future()
+        requested_at, answer = time.monotonic(), asyncio.get_running_loop().create_future()
         asking = self._ask(self._given, answer)
         await asyncio.wait([answer], timeout=timeout_s)
         if not answer.done():
@@ -132,7 +132,7 @@ class Provider:
         if known is None or known == self._left or self._has_nobody:
             return subject_of(await _in_time(answer) or asking.result())
         if not answer.done():
-            return Doubt(known, self.last, asked_at, answer)
+            return Doubt(known, self.last, requested_at, answer)
         return subject_of(answer.result()) if answer.result() else known
 
     def confirm(self, person: str) -> None:
@@ -145,7 +145,7 @@ class Provider:
         """Forget the person, who has signed out."""
         if callable(self._given):
             self._left = self.known_owner() or self._left
-            self.last, self._answered = None, self._asked
+            self.last, self._answered = None, self._requested
             self._values.write("token-owner", None)
 
     def close(self) -> None:
@@ -164,7 +164,7 @@ class Provider:
         self._open = {each: at for each, at in self._open.items() if now < at + ASK_S}
         if answer:
             self._open[answer] = now
-        self._asked += 1
+        self._requested += 1
 
         def end(task: asyncio.Task[str | None]) -> None:
             self._asking.discard(task)
@@ -174,7 +174,7 @@ class Provider:
                 if not answer.done():
                     answer.set_result(None if has_failed else task.result())
 
-        task = asyncio.create_task(self._take(function, self._asked, list(self._open)))
+        task = asyncio.create_task(self._take(function, self._requested, list(self._open)))
         self._asking.add(task)
         task.add_done_callback(end)
         return task

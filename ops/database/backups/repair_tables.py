@@ -148,9 +148,9 @@ def erased_since(copy: psycopg.Connection, live: psycopg.Connection) -> list[str
 
 
 def assess(
-    tables: list[Table], manual: Collection[tuple[Any, ...]], asked: list[str], gone: Dropped
+    tables: list[Table], manual: Collection[tuple[Any, ...]], requested: list[str], gone: Dropped
 ) -> list[Damage]:
-    """Decide what to mend in each table. `asked` has the columns that the operator has named."""
+    """Decide what to mend in each table. `requested` has the columns that the operator named."""
     # Without any trace, the statement may have run with triggers off.
     has_trace = bool(gone.tables or {m[0] for m in manual} & {table.name for table in tables})
     of_named = {column for table in tables if table.is_named for column in table.columns}
@@ -159,7 +159,7 @@ def assess(
         own = [m[1:4] for m in manual if m[0] == table.name]
         noted = {column for operation, column, _ in own if operation == "update"}
         keyless = {operation for operation, _, has_keys in own if not has_keys}
-        wanted = asked or (table.columns if table.partition_set and noted else noted)
+        wanted = requested or (table.columns if table.partition_set and noted else noted)
         columns = [each for each in table.columns if each in wanted]
         # The copy's values would rewind other people's walks and alerts.
         is_exact = table.is_carried and has_trace

@@ -148,9 +148,9 @@ def retire_period(
         return _drop_beside(connection, entry, period)
     table = period.period
     assert table is not None
-    question = "select core.needs_archive(%s::regclass, %s, %s)"
+    query = "select core.needs_archive(%s::regclass, %s, %s)"
     bounds = [entry.parent, period.lower_bound, period.upper_bound]
-    if connection.execute(question, bounds).fetchone() == (False,):
+    if connection.execute(query, bounds).fetchone() == (False,):
         return _delete(connection, entry, period, timeout_s)
     with bar(f"Archiving {entry.name} {label}") as watch:
         kept = archive.current(connection, entry.parent, period.lower_bound, table)

@@ -66,9 +66,9 @@ def inner(values: Settings) -> Iterator[Finding | Measurement]:
     """Measure the certificates between our own programs, as one line for each day of expiry."""
     ends = _in_files(values)
     with ThreadPoolExecutor(_PROBES) as pool:
-        asked = {name: pool.submit(probe) for name, probe in _probes(values)}
+        futures = {name: pool.submit(probe) for name, probe in _probes(values)}
     silent = []
-    for name, answer in asked.items():
+    for name, answer in futures.items():
         try:
             ends |= answer.result()
         except (OSError, httpx.HTTPError):

@@ -16,7 +16,7 @@ from ops.shared.errors import OperatorError
 
 
 @dataclass(frozen=True)
-class Wish:
+class Options:
     """The files that the operator asked to load, and the name of their city."""
 
     map_file: Path | None
@@ -41,26 +41,28 @@ class Wish:
         return self.map_file.name.partition(".")[0]
 
 
-def load(conninfo: str, wish: Wish, folder: Path | None) -> City | None:
-    """Import the files in `wish`, and return the city to use for the sample walk, or None.
+def load(conninfo: str, options: Options, folder: Path | None) -> City | None:
+    """Import the files in `options`, and return the city to use for the sample walk, or None.
 
-    If `wish` names no city and the database has none, load the demo city and write its files to
+    If `options` names no city and the database has none, load the demo city and write its files to
     `folder`. If `folder` is None, as on a public server, the demo city is never loaded. A city
-    that has no map yet, and none in `wish`, is downloaded.
+    that has no map yet, and none in `options`, is downloaded.
     """
     if folder is None:
         past.remove(conninfo)  # The data may come from a trial, or from its backup.
-    if wish.map_file:
-        osm.import_osm(wish.map_file, str(wish.name))
-    if folder and wish.name is None and _has_no_whole_city(conninfo):
+    if options.map_file:
+        osm.import_osm(options.map_file, str(options.name))
+    if folder and options.name is None and _has_no_whole_city(conninfo):
         demo.demo(folder)
-    city = newest_city(conninfo, wish.name)
-    if city is None and wish.name:
-        city = newest_city(conninfo, wish.name.partition(",")[0].strip())
-    if city is None and wish.name:
-        city = newest_city(conninfo, adding.add(wish.name, with_crimes=wish.crime_file is None))
-    if city and wish.crime_file:
-        crime.import_crime([wish.crime_file], city.name)
+    city = newest_city(conninfo, options.name)
+    if city is None and options.name:
+        city = newest_city(conninfo, options.name.partition(",")[0].strip())
+    if city is None and options.name:
+        city = newest_city(
+            conninfo, adding.add(options.name, with_crimes=options.crime_file is None)
+        )
+    if city and options.crime_file:
+        crime.import_crime([options.crime_file], city.name)
     return city
 
 

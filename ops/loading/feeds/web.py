@@ -171,10 +171,10 @@ def _checked(response: httpx.Response, passing: tuple[int, ...] = PASSING) -> ht
         reason = response.read().decode(errors="replace")[:200] if is_explained else ""
         raise FeedError(f"{message} {reason}".strip() + ": check the address", status)
     error = PassingError(f"{message}: try again later", status)
-    if (asked := response.headers.get("Retry-After", "")).isdecimal():
-        error.pause_s = float(asked)
+    if (delay := response.headers.get("Retry-After", "")).isdecimal():
+        error.pause_s = float(delay)
     if (error.pause_s or 0) > _LONGEST_PAUSE_S:
-        raise FeedError(f"{message}: try again in {asked} seconds", status)
+        raise FeedError(f"{message}: try again in {delay} seconds", status)
     raise error
 
 
@@ -194,8 +194,8 @@ def _save(response: httpx.Response, target: Path, have: int) -> None:
 
 def _with_retries(url: str, attempt: Callable[[], _T]) -> _T:
     def pause(state: RetryCallState) -> float:
-        asked = getattr(state.outcome and state.outcome.exception(), "pause_s", None)
-        return FIRST_PAUSE_S * 2.0 ** (state.attempt_number - 1) if asked is None else asked
+        delay = getattr(state.outcome and state.outcome.exception(), "pause_s", None)
+        return FIRST_PAUSE_S * 2.0 ** (state.attempt_number - 1) if delay is None else delay
 
     broken = (httpx.NetworkError, httpx.TimeoutException, httpx.RemoteProtocolError)
     retrying = Retrying(

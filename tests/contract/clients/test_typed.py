@@ -8,7 +8,7 @@ from psycopg.rows import dict_row
 from api.catalogue import cache
 from api.catalogue.functions import Endpoint, Function
 from api.rpc.plan import plan
-from api.rpc.read import Asked
+from api.rpc.read import ParsedRequest
 from tests.contract.clients.cast import HERE, TRIP, Cast
 from tests.contract.story import new_id
 from tests.support.answers import assert_error
@@ -43,7 +43,9 @@ def test_null_means_the_default_in_every_endpoint(primary: Primary, template: An
             dict.fromkeys(function.required),
         )
         for name in function.types.keys() - function.required:
-            if plan(endpoint, Asked({**given, name: None}, "")) != plan(endpoint, Asked(given, "")):
+            if plan(endpoint, ParsedRequest({**given, name: None}, "")) != plan(
+                endpoint, ParsedRequest(given, "")
+            ):
                 passed_on.add((function.name, name))
     assert len(rows) > 100
     assert passed_on == OWN_MEANINGS | {("campus_hall", "hall")}

@@ -94,7 +94,7 @@ def test_a_trials_demo_has_a_silent_past_that_goes_with_the_city(
     db: psycopg.Connection, primary: Primary, tmp_path: Path
 ) -> None:
     run(db, tmp_path, "demo", "--directory", tmp_path)
-    first_city.load(primary.conninfo(db.info.dbname), first_city.Wish(None, None, None), None)
+    first_city.load(primary.conninfo(db.info.dbname), first_city.Options(None, None, None), None)
     assert not any(counts(db, PAST)), "going public removes the past"
     said = run(db, tmp_path, "demo", "--directory", tmp_path)
     views = db.execute("select viewname from pg_views where schemaname = 'analytics'").fetchall()

@@ -4,7 +4,7 @@ import uuid
 
 from api.catalogue.functions import Endpoint, Function
 from api.rpc.plan import plan
-from api.rpc.read import Asked
+from api.rpc.read import ParsedRequest
 
 
 def endpoint(**more: object) -> Endpoint:
@@ -24,5 +24,5 @@ def test_arbitrary_argument_names_do_not_grow_the_cache() -> None:
     ):
         for _ in range(10):
             named = {"message": "Help", uuid.uuid4().hex: 1}
-            assert plan(found, Asked(named, "{}", b"application/json")) is not None
+            assert plan(found, ParsedRequest(named, "{}", b"application/json")) is not None
         assert len(found.plans) <= 1

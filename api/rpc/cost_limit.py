@@ -38,7 +38,7 @@ class TooCostlyError(Exception):
     """The options of a request could take too long. The message names the cause."""
 
 
-class Allowance:
+class CostLimit:
     """Counts the work of one request, and raises TooCostlyError if it passes a limit."""
 
     def __init__(self) -> None:
