@@ -14,7 +14,7 @@ from common.settings import Settings
 ROLE = "authenticated"
 AUDIENCE = "saferoute"
 """The audience of our tokens if the settings name none."""
-_LOOK_EVERY = 1.0  # minimum seconds between two scans of the folder
+_SCAN_EVERY = 1.0  # minimum seconds between two scans of the folder
 
 logger = logging.getLogger("saferoute.api")
 
@@ -31,7 +31,7 @@ class Signing:
         self._folder = signing_keys.folder(settings.signing_keys_directory)
         self._keys: list[SigningKey] = []
         self._files: set[str] = set()
-        self._looked_at = float("-inf")
+        self._scanned_at = float("-inf")
 
     @property
     def is_ready(self) -> bool:
@@ -68,8 +68,8 @@ class Signing:
 
     def _current(self) -> list[SigningKey]:
         """Return the folder's keys, reloading them if a file was added or removed."""
-        if time.monotonic() - self._looked_at > _LOOK_EVERY:
-            self._looked_at = time.monotonic()
+        if time.monotonic() - self._scanned_at > _SCAN_EVERY:
+            self._scanned_at = time.monotonic()
             try:
                 files = {path.name for path in self._folder.glob("*.jwk")}
                 # Comparing the file names is enough, because key files are never edited.

@@ -58,7 +58,7 @@ class _LingeringTransport:
 
 
 class Connection(HttpToolsProtocol):
-    """A connection on the public port. `Traffic.look` checks its timeouts once a second."""
+    """A connection on the public port. `Traffic` checks its timeouts once a second."""
 
     server_state: Traffic
     cycle: RequestResponseCycle | None  # type: ignore[assignment]
@@ -219,7 +219,7 @@ class Connection(HttpToolsProtocol):
 
     # Methods that `Traffic` and the responses call.
 
-    def look(self) -> None:
+    def check_timeouts(self) -> None:
         """Enforce the timeouts: reject a slow request, and close an idle or stalled connection."""
         now = self.traffic.now
         unsent = self.transport.get_write_buffer_size()

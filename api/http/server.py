@@ -70,7 +70,7 @@ class HttpServer(uvicorn.Server):
                 self._connecting.add(task)
                 task.add_done_callback(self._connecting.discard)
         if counter % 10 == 0:
-            self._traffic.look()
+            self._traffic.check_timeouts()
         return await super().on_tick(counter)
 
     def handle_exit(self, sig: int, frame: FrameType | None) -> None:
@@ -114,7 +114,7 @@ class HttpServer(uvicorn.Server):
             await asyncio.sleep(_STEP_S)
             # Update the shared clock at every step, not once a second. During shutdown the idle
             # timeout is only a second, so connections need precise timestamps.
-            self._traffic.look()
+            self._traffic.check_timeouts()
             await self.on_tick(self._ticks + 1)
 
     async def _stop_accepting(self, listening: socket.socket) -> None:

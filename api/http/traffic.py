@@ -50,11 +50,11 @@ class Traffic(ServerState):
         self.is_draining = False
         self.now = time.monotonic()
 
-    def look(self) -> None:
+    def check_timeouts(self) -> None:
         """Update the clock and enforce every connection's timeouts."""
         self.now = time.monotonic()
         for connection in tuple(self.connections):
-            connection.look()  # type: ignore[union-attr]
+            connection.check_timeouts()  # type: ignore[union-attr]
 
     def drain(self) -> None:
         """Start draining: close each connection after its next response, and end all streams."""

@@ -6,7 +6,7 @@ TOO_BIG = 1009
 MISTAKE = 1011
 RESTARTS = 1012
 TOO_SLOW = 1013
-GONE = 1006
+NO_PONG = 1006
 BAD_FRAME = 4400
 BAD_TOKEN = 4401
 NOT_ALLOWED = 4403
@@ -20,7 +20,7 @@ REASONS = {
     TOO_BIG: "A frame must not exceed 64 kB.",
     MISTAKE: "Internal server error. Reconnect after a pause.",
     RESTARTS: "The server is shutting down. Reconnect.",
-    GONE: "The client did not answer a ping. Reconnect.",
+    NO_PONG: "The client did not answer a ping. Reconnect.",
     TOO_SLOW: "The client reads messages too slowly. Reconnect after a pause.",
     BAD_FRAME: "Unknown or malformed frame. See docs/reference/live.md.",
     BAD_TOKEN: "The token is missing, invalid or expired. Reconnect with a new one.",

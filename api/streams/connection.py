@@ -170,7 +170,7 @@ class Connection(WSListener):
             self._worker = asyncio.create_task(self._reauthenticate())
         if now >= self._ping_at:
             if not self._is_heard:
-                self.cut(codes.GONE)
+                self.cut(codes.NO_PONG)
                 return
             self._is_heard = False
             self._ping_at = now + PING_S
@@ -189,7 +189,7 @@ class Connection(WSListener):
     def cut(self, code: int) -> None:
         """Disconnect a client that is not reading, without waiting for the closing handshake."""
         if not self._closing_at:
-            if code == codes.GONE:
+            if code == codes.NO_PONG:
                 CLOSED.labels(code).inc()
                 self._closing_at = asyncio.get_running_loop().time()
             else:

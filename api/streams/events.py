@@ -67,7 +67,9 @@ class Events:
     async def _once(self, headers: dict[bytes, bytes], params: dict[str, str]) -> bytes:
         """Return one snapshot of a walk instead of a stream. Raises RequestError or ClosedError."""
         guest = await _guest(self._live, headers)
-        return await self._live.look(guest, _topic(guest, params), _last_seq(headers, params))
+        return await self._live.fetch_snapshot(
+            guest, _topic(guest, params), _last_seq(headers, params)
+        )
 
     def _refusal(self, error: ClosedError) -> RequestError:
         if error.code == codes.NO_SHARE:
@@ -113,7 +115,7 @@ class _Stream:
                 if text:
                     await send({"type": "http.response.body", "body": text, "more_body": True})
             code, reason = self._ended
-            if code == codes.GONE:
+            if code == codes.NO_PONG:
                 return
             CLOSED.labels(code).inc()
             text = b"event: close\ndata: %b\n\n" % orjson.dumps({"code": code, "reason": reason})
@@ -189,7 +191,7 @@ class _Stream:
     async def _listen(self, receive: Receive) -> None:
         while (await receive())["type"] != "http.disconnect":
             pass
-        self.close(codes.GONE)
+        self.close(codes.NO_PONG)
 
 
 async def _guest(live: FanOut, headers: dict[bytes, bytes]) -> Guest:

@@ -135,7 +135,7 @@ class FanOut:
             self._walks.add(UUID(guest.user_id), found)
         return subscription
 
-    async def look(self, guest: Guest, name: object, last_seq: object) -> bytes:
+    async def fetch_snapshot(self, guest: Guest, name: object, last_seq: object) -> bytes:
         """Return a snapshot of a walk: its current state, and the part of its path that was
         recorded after `last_seq`.
 

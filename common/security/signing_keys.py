@@ -102,8 +102,8 @@ def add(directory: Path) -> SigningKey:
     draft.touch(mode=0o600)
     draft.write_bytes(text)
     draft.replace(place / f"{kid}.jwk")
-    for gone in set(keys) - set(published(keys, now)):
-        (place / f"{gone.kid}.jwk").unlink(missing_ok=True)
+    for retired in set(keys) - set(published(keys, now)):
+        (place / f"{retired.kid}.jwk").unlink(missing_ok=True)
     return key
 
 

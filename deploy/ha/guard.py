@@ -171,9 +171,9 @@ def main(settings: Path) -> None:
     folder = Path(known["postgresql"]["data_dir"]).parent
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     etcd = Etcd(known)
-    for look in itertools.count():
+    for tick in itertools.count():
         check_disk(folder, settings, known["name"])
-        if look % ETCD_EVERY == 0:
+        if tick % ETCD_EVERY == 0:
             check_etcd(etcd)
         time.sleep(EVERY_S)
 

@@ -14,7 +14,7 @@ from ops.loading.crimes import text as crime_text
 from ops.loading.crimes import workbooks as crime_workbooks
 from ops.loading.crimes.files import most_unpacked
 from ops.loading.crimes.formats import FileError, Format, FormatName, plain
-from ops.loading.crimes.tables import LOOKED_AT, Row, find_header
+from ops.loading.crimes.tables import SAMPLE_ROWS, Row, find_header
 
 _UNIT = re.compile(r"\(([^()]*)\)\s*$")
 _SYMBOLS = {"$": "USD", "€": "EUR", "£": "GBP", "¥": "JPY", "₹": "INR"}
@@ -154,7 +154,7 @@ def read(
             if crime_workbooks.is_workbook(stream, most):
                 sheets = [list(sheet) for _, sheet in crime_workbooks.sheets(stream)]
                 found = [
-                    rows for rows in sheets if find_header(rows[:LOOKED_AT], KINDS) is not None
+                    rows for rows in sheets if find_header(rows[:SAMPLE_ROWS], KINDS) is not None
                 ]
                 rows = iter((found or sheets or [[]])[0])
             else:
@@ -169,7 +169,7 @@ def read(
 def _invoice(
     rows: Iterator[Row], month: date | None, rate: Decimal | None, project: str | None
 ) -> Invoice:
-    top = list(islice(rows, LOOKED_AT))
+    top = list(islice(rows, SAMPLE_ROWS))
     place = find_header(top, KINDS)
     if place is None:
         widest = max((fields for _, fields in top), key=len, default=[])

@@ -236,8 +236,8 @@ def discard(
         console.confirm(f"Discard {what}?", yes or dry_run)
         with connection.transaction(force_rollback=dry_run):
             for kind, numbers in kinds.items():
-                gone = _count(connection, _DISCARD[kind], [numbers])
-                typer.echo(f"{_pluralized(gone, kind)} discarded{_dry_run_suffix(dry_run)}")
+                discarded = _count(connection, _DISCARD[kind], [numbers])
+                typer.echo(f"{_pluralized(discarded, kind)} discarded{_dry_run_suffix(dry_run)}")
 
 
 def replay_points(connection: psycopg.Connection, reason: str) -> Iterator[int]:

@@ -32,7 +32,7 @@ def status(as_json: console.AsJson = False) -> None:
     the WAL that the primary retains for that server. The views ops.replication_health and
     ops.replay_health document each column.
     """
-    found = replica_status.look(names())
+    found = replica_status.poll(names())
     if _is_managed():
         members.judge(found)
     if as_json:

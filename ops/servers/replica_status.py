@@ -80,7 +80,7 @@ class _ServerReport:
     changing: list[str]
 
 
-def look(names: Mapping[str, str]) -> list[ServerStatus]:
+def poll(names: Mapping[str, str]) -> list[ServerStatus]:
     """Return the status of every configured server, with the primary first.
 
     If the primary reports a replication slot or standby that is not configured, that is included
@@ -101,12 +101,12 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
         except psycopg.OperationalError as error:
             if "password authentication failed" in str(error) and not is_analysts:
                 rejection = error
-            gone = ServerStatus(name, "gone", address)
+            unavailable = ServerStatus(name, "gone", address)
             reason = str(error).strip().splitlines()[0].rpartition(": ")[2]
-            gone.add_problem(
+            unavailable.add_problem(
                 f"The server does not answer: {reason}", "yellow" if is_analysts else "red"
             )
-            found.append(gone)
+            found.append(unavailable)
             continue
         answers.append(answer)
         seen = ServerStatus(

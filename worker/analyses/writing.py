@@ -199,22 +199,22 @@ def write(found: Provider, claim: Mapping[str, Any]) -> None:
         with turn(service_of(found), model, within_s=within_s, max_wait_s=_MAX_WAIT_S):
             answer = paid(FEATURE, found, ask, within_s)
     except UnpaidError as error:
-        _note_trouble(model, error.reason, _PAUSE_S, is_logged=error.is_logged)
+        _note_failure(model, error.reason, _PAUSE_S, is_logged=error.is_logged)
         put_back(claim, error.reason, _PAUSE_S)
     except AccountError as error:
-        _note_trouble(model, error.reason, _PAUSE_S)
+        _note_failure(model, error.reason, _PAUSE_S)
         put_back(claim, error.reason, _PAUSE_S)
     except HeldBackError as error:
         put_back(claim, error.reason, _HELD_BACK_RETRY_S)
     except TryAgainError as error:
-        _note_trouble(model, error.reason)
+        _note_failure(model, error.reason)
         is_lost = isinstance(error, UnknownEndError)
         put_back(claim, error.reason, error.retry_after_s, counts=is_lost)
     except RefusedError as error:
-        _note_trouble(model, error.reason, _PAUSE_S)
+        _note_failure(model, error.reason, _PAUSE_S)
         put_back(claim, error.reason, _PAUSE_S, counts=True)
     except UnusableAnswerError as error:
-        _note_trouble(model, error.reason)
+        _note_failure(model, error.reason)
         put_back(claim, error.reason, counts=True)
     else:
         note(claim["claim_id"], answer)
@@ -247,7 +247,7 @@ def put_back(
     database.call_retrying("put_back_segment_texts", claim["claim_id"], reason, wait, counts)
 
 
-def _note_trouble(model: str, reason: str, closed_s: float = 0, *, is_logged: bool = False) -> None:
+def _note_failure(model: str, reason: str, closed_s: float = 0, *, is_logged: bool = False) -> None:
     """Record why calls to a model are failing, and log the reason if it has changed.
 
     The model is then not called for `closed_s` seconds. Pass `is_logged=True` if the reason has

@@ -173,7 +173,10 @@ class Account:
         message became due, newest first.
         """
         with self._turn(
-            _FIND_S, is_alarm=message.is_alarm, is_look=True, may_be_trial=not message.is_hurried
+            _FIND_S,
+            is_alarm=message.is_alarm,
+            is_read_only=True,
+            may_be_trial=not message.is_hurried,
         ):
             answer = self._outgoing.request(
                 "GET",
@@ -221,7 +224,7 @@ class Account:
         if number is not None:
             query["To"] = number
         for _ in range(_MOST_PAGES):
-            with self._turn(TOTAL_S, is_alarm=True, is_look=True):
+            with self._turn(TOTAL_S, is_alarm=True, is_read_only=True):
                 answer = self._outgoing.request(
                     "GET", f"{self._url}{path}", params=query or None, auth=self._credentials
                 )
@@ -237,13 +240,18 @@ class Account:
                 return
 
     def _turn(
-        self, within_s: float, *, is_alarm: bool, is_look: bool = False, may_be_trial: bool = True
+        self,
+        within_s: float,
+        *,
+        is_alarm: bool,
+        is_read_only: bool = False,
+        may_be_trial: bool = True,
     ) -> AbstractContextManager[None]:
         return turn(
             self._alarms if is_alarm else self._others,
             within_s=within_s,
             is_alarm=is_alarm,
-            is_look=is_look,
+            is_read_only=is_read_only,
             max_wait_s=_ALERT_WAIT_S if is_alarm else 0,
             may_be_trial=may_be_trial,
         )

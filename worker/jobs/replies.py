@@ -34,11 +34,11 @@ def fetch_replies() -> None:
     if account is None:
         return
     try:
-        look = database.call("claim_reply_look", PROVIDER)
-        if look is None:
+        poll = database.call("claim_reply_look", PROVIDER)
+        if poll is None:
             return
-        until = datetime.fromisoformat(look["until"])
-        for at, entry in account.received(datetime.fromisoformat(look["since"])):
+        until = datetime.fromisoformat(poll["until"])
+        for at, entry in account.received(datetime.fromisoformat(poll["since"])):
             if at <= until:
                 _process_reply(at, entry)
         database.call("note_reply_look", PROVIDER, until)

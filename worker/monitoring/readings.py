@@ -32,12 +32,12 @@ def start(values: Settings) -> None:
 def _report(values: Settings) -> NoReturn:
     begun, checking = time.monotonic(), threading.Thread()
     while True:
-        looked = time.monotonic()
+        polled_at = time.monotonic()
         is_check_due = _note(_redis(values), _databases(values))
-        if is_check_due and looked - begun >= _FIRST_CHECK_S and not checking.is_alive():
+        if is_check_due and polled_at - begun >= _FIRST_CHECK_S and not checking.is_alive():
             checking = threading.Thread(target=_check, name="check", daemon=True)
             checking.start()
-        time.sleep(max(looked + redis_readings.EVERY_S - time.monotonic(), 1))
+        time.sleep(max(polled_at + redis_readings.EVERY_S - time.monotonic(), 1))
 
 
 def _redis(values: Settings) -> dict[str, Any]:

@@ -74,7 +74,7 @@ def turn(
     *,
     within_s: float,
     is_alarm: bool = False,
-    is_look: bool = False,
+    is_read_only: bool = False,
     cost: int = 1,
     max_wait_s: float = 0,
     may_be_trial: bool = True,
@@ -85,7 +85,7 @@ def turn(
       account: the unit with its own limits and breaker, such as a model or a webhook's host.
       within_s: the call's deadline, which the caller must enforce.
       is_alarm: alarms have their own quota, and are sent even if the database is down.
-      is_look: the call only reads. It neither opens nor closes the breaker, because a provider
+      is_read_only: the call only reads. It neither opens nor closes the breaker, because a provider
         may list messages while it accepts none, or the reverse.
       cost: how many calls this one counts as.
       max_wait_s: the longest wait for a turn.
@@ -105,13 +105,17 @@ def turn(
         raise HeldBackError(_REASONS["down"].format(service.name), 0.5)
     if given["wait_s"]:
         time.sleep(given["wait_s"])
-    answered = "unused" if is_look else "answered"
+    answered = "unused" if is_read_only else "answered"
     try:
         yield
     except BaseException as error:
         outcome = _outcome(error) or answered
         _end(
-            service, account, given, "unused" if is_look and outcome == "failed" else outcome, error
+            service,
+            account,
+            given,
+            "unused" if is_read_only and outcome == "failed" else outcome,
+            error,
         )
         raise
     _end(service, account, given, answered)

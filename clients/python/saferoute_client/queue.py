@@ -107,7 +107,7 @@ class Queue:
             return []
         self.is_loaded = True
         rows = {row["id"]: row for row in listed if _is_intact(row)}
-        is_whole, gone = len(rows) == len(listed), []
+        is_whole, removed = len(rows) == len(listed), []
         for entry in self._entries | self._undropped:
             row = rows.pop(entry.call.get("id"), None)
             if entry in self._unstored or entry in self._undropped:
@@ -119,10 +119,10 @@ class Queue:
                 self._unstored.add(entry)
             elif is_whole:
                 self._forget(entry)
-                gone.append(entry)
+                removed.append(entry)
         for row in rows.values():
             self._index(row.copy())
-        return gone
+        return removed
 
     def catch_up(self) -> None:
         """Retry the failed writes, those of positions last."""

@@ -85,23 +85,23 @@ def find(copy: str, live: str) -> Dropped:
         return Dropped(tables, before, after, script(own) if own else "")
 
 
-def recreate_own(gone: Dropped) -> None:
+def recreate_own(lost: Dropped) -> None:
     """Recreate the DBA's objects. A failure is only printed, because the tables are mended."""
-    if not gone.own:
+    if not lost.own:
         return
     try:
         with psycopg.connect(settings().admin_conninfo, autocommit=True) as admin:
             maintenance.with_lock_retries(
-                admin, "They were skipped", lambda: admin.execute(gone.own)
+                admin, "They were skipped", lambda: admin.execute(lost.own)
             )
     except (OperatorError, psycopg.Error) as error:
         typer.echo(f"Could not recreate your own objects: {maintenance.explain(error)}.", err=True)
 
 
-def still_missing(copy: psycopg.Connection, live: psycopg.Connection, gone: Dropped) -> list[str]:
+def still_missing(copy: psycopg.Connection, live: psycopg.Connection, lost: Dropped) -> list[str]:
     """Name the objects of any schema that went with the dropped tables and have not come back."""
     earlier, present = (
-        {name for _, _, name in each.execute(_DEPENDENTS, [list(gone.tables)])}
+        {name for _, _, name in each.execute(_DEPENDENTS, [list(lost.tables)])}
         for each in (copy, live)
     )
     return sorted(earlier - present)

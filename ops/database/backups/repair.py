@@ -64,14 +64,14 @@ def repair(
                 copy, live, "installed_files", _VERSION
             ):
                 raise OperatorError(f"The copy is from before an upgrade. {_WHOLE}")
-            gone = dropped.Dropped()
+            lost = dropped.Dropped()
             if not all(t.partition_set or exists(live, t.name) for t in _tables(copy, names)):
                 with step("Finding what was dropped"):
-                    gone = dropped.find(earlier, settings().owner_conninfo)
-            found = _tables(copy, [*names, *gone.tables])
+                    lost = dropped.find(earlier, settings().owner_conninfo)
+            found = _tables(copy, [*names, *lost.tables])
             _refuse_unfit(live, found, column or [])
-            outcomes = _repair(copy, live, found, column or [], gone, commits=yes)
-            missing = dropped.still_missing(copy, live, gone) if yes else []
+            outcomes = _repair(copy, live, found, column or [], lost, commits=yes)
+            missing = dropped.still_missing(copy, live, lost) if yes else []
             others = _other_damage(copy, live, found)
     except KeyboardInterrupt:
         raise OperatorError("The repair was interrupted. Run it again.") from None
@@ -125,7 +125,7 @@ def _repair(
     live: psycopg.Connection,
     tables: list[Table],
     columns: list[str],
-    gone: dropped.Dropped,
+    lost: dropped.Dropped,
     *,
     commits: bool,
 ) -> list[Outcome]:
@@ -133,18 +133,18 @@ def _repair(
     manual = repair_tables.manual_changes(copy, live)
     if commits and (not exists(live, "decisions") or any(m[0] == "decisions" for m in manual)):
         carry_over.confirm_lost_decisions("Answer yes to repair without them.")
-    damages = repair_tables.assess(tables, manual, columns, gone)
+    damages = repair_tables.assess(tables, manual, columns, lost)
     outcomes = []
     if plain := [each for each in damages if not each.table.partition_set]:
         with step("Repairing" if commits else "Trying the repair"):
-            outcomes = repair_tables.repair(copy, live, plain, gone, commits=commits)
+            outcomes = repair_tables.repair(copy, live, plain, lost, commits=commits)
         if commits:
             with carry_over.warnings_shown(live):
                 resume = "select core.resume_alarms()"
                 maintenance.with_lock_retries(
                     live, "Open alerts were skipped", lambda: live.execute(resume)
                 )
-            dropped.recreate_own(gone)
+            dropped.recreate_own(lost)
     for damage in damages:
         if damage.table.partition_set:
             outcomes += PeriodRepair(copy, live, damage, commits).run()

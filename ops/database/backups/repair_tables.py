@@ -148,11 +148,11 @@ def erased_since(copy: psycopg.Connection, live: psycopg.Connection) -> list[str
 
 
 def assess(
-    tables: list[Table], manual: Collection[tuple[Any, ...]], requested: list[str], gone: Dropped
+    tables: list[Table], manual: Collection[tuple[Any, ...]], requested: list[str], lost: Dropped
 ) -> list[Damage]:
     """Decide what to mend in each table. `requested` has the columns that the operator named."""
     # Without any trace, the statement may have run with triggers off.
-    has_trace = bool(gone.tables or {m[0] for m in manual} & {table.name for table in tables})
+    has_trace = bool(lost.tables or {m[0] for m in manual} & {table.name for table in tables})
     of_named = {column for table in tables if table.is_named for column in table.columns}
     found = []
     for table in tables:
@@ -168,7 +168,7 @@ def assess(
         else:
             meant = [each for each in columns if table.is_named or each not in of_named]
             everywhere = [each for each in meant if each not in noted]
-        refills = not is_exact or table.name in gone.tables or bool(keyless - {"update"})
+        refills = not is_exact or table.name in lost.tables or bool(keyless - {"update"})
         found.append(Damage(table, columns, everywhere, refills, is_noted=bool(own)))
     return found
 
@@ -183,7 +183,7 @@ def repair(
     copy: psycopg.Connection,
     live: psycopg.Connection,
     damages: list[Damage],
-    gone: Dropped,
+    lost: Dropped,
     *,
     commits: bool,
 ) -> list[Outcome]:
@@ -193,9 +193,9 @@ def repair(
         # short timeout makes the repair give way, and never a call.
         live.execute("set transaction isolation level repeatable read")
         live.execute("set local lock_timeout = 200")
-        live.execute(gone.before_rows)
-        outcomes = mend(copy, live, damages, gone.tables)
-        live.execute(gone.after_rows)
+        live.execute(lost.before_rows)
+        outcomes = mend(copy, live, damages, lost.tables)
+        live.execute(lost.after_rows)
     return outcomes
 
 

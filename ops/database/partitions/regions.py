@@ -113,13 +113,13 @@ def remove_regions_of(city: str) -> None:
             released = connection.execute("select core.release_regions(%s)", [city]).fetchall()
             kept = [prefix for (prefix,) in released if not _remove_region(connection, prefix)]
             query = "select from core.cities where name = %s"
-            is_city_gone = not connection.execute(query, [city]).rowcount
+            is_city_deleted = not connection.execute(query, [city]).rowcount
     except OperatorError as problem:
         typer.echo(f"The empty partitions of {city} could not be removed yet: {problem}.")
         return
-    if is_city_gone and len(kept) < len(released):
+    if is_city_deleted and len(kept) < len(released):
         typer.echo(f"Removed the regions of {city} that were empty, with their partitions.")
-    if kept and is_city_gone:
+    if kept and is_city_deleted:
         typer.echo(
             f"The partitions of the regions {', '.join(kept)} stay, because they hold people's "
             "positions or reports, or another city's crimes. Run this command again once those "

@@ -165,12 +165,12 @@ def drop_slot(profile: Profile, name: str) -> None:
 
 def clear(profile: Profile, name: str) -> None:
     """Delete a stopped replica's replication slot, data folder and log."""
-    gone = Node(name, Server(profile.servers / name, 0), {}, "")
-    with step(f"Deleting {gone.server.data}"):
-        gone.drop_slot(_admin(profile.primary))
-        shutil.rmtree(gone.server.data, ignore_errors=True)
-        gone.server.log.unlink(missing_ok=True)
-        gone.server.forget()
+    removed = Node(name, Server(profile.servers / name, 0), {}, "")
+    with step(f"Deleting {removed.server.data}"):
+        removed.drop_slot(_admin(profile.primary))
+        shutil.rmtree(removed.server.data, ignore_errors=True)
+        removed.server.log.unlink(missing_ok=True)
+        removed.server.forget()
 
 
 def candidate(profile: Profile, name: str | None) -> Node:

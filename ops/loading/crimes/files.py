@@ -18,7 +18,7 @@ from ops.loading.crimes import decoding, kinds, layers
 from ops.loading.crimes import text as crime_text
 from ops.loading.crimes import workbooks as crime_workbooks
 from ops.loading.crimes.formats import FileError, Format, choose
-from ops.loading.crimes.tables import LOOKED_AT, Row, find_header, table
+from ops.loading.crimes.tables import SAMPLE_ROWS, Row, find_header, table
 
 Source = layers.Source
 
@@ -149,7 +149,7 @@ def _sheet(stream: IO[bytes], formats: Sequence[Format]) -> Iterator[Row]:
     most_cells = 0
     found = {}
     for name, sheet in crime_workbooks.sheets(stream):
-        top = list(islice(sheet, LOOKED_AT))
+        top = list(islice(sheet, SAMPLE_ROWS))
         if (cells := sum(bool(cell) for _, row in top for cell in row)) > most_cells:
             fullest, most_cells = chain(top, sheet), cells
         if find_header(top, formats) is not None:

@@ -10,7 +10,7 @@ Row = tuple[int, list[str]]
 """A row as (line number, fields). A row that spans several lines has the number of its last line.
 """
 
-LOOKED_AT = 100
+SAMPLE_ROWS = 100
 """The number of leading rows that are used to find the header and the table's width."""
 MOST_COLUMNS = 2000
 TOO_WIDE = f"has more than {MOST_COLUMNS:,} columns: save it with only those that are needed"
@@ -37,7 +37,7 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
     fewer fields than the header is still yielded. Raises FileError if there is no header or no data
     row, or if the last row is truncated.
     """
-    top = list(islice(rows, LOOKED_AT))
+    top = list(islice(rows, SAMPLE_ROWS))
     place = find_header(top, formats)
     if place is None:
         raise _no_header(top, rows, formats)

@@ -12,7 +12,7 @@ from typing import IO
 from ops.loading.crimes import decoding
 from ops.loading.crimes import kinds as crime_kinds
 from ops.loading.crimes.formats import FileError, Format
-from ops.loading.crimes.tables import LOOKED_AT, Row, find_header
+from ops.loading.crimes.tables import SAMPLE_ROWS, Row, find_header
 
 _SEPARATORS = ",;\t|"
 # Matches a first line such as `sep=;`, which tells Excel the separator.
@@ -36,7 +36,7 @@ def rows(
         raise FileError(kind)
     with closing(decoding.lines(stream, encoding)) as decoded:
         lines = _checked(decoded, stream, most)
-        sample = list(islice(lines, LOOKED_AT))
+        sample = list(islice(lines, SAMPLE_ROWS))
         separator = _separator(sample, formats)
         if separator is None:
             if kind := crime_kinds.of_text("".join(sample[:20])):

@@ -19,7 +19,7 @@ from python_calamine import (
 )
 
 from ops.loading.crimes.formats import FileError
-from ops.loading.crimes.tables import LOOKED_AT, Row
+from ops.loading.crimes.tables import SAMPLE_ROWS, Row
 
 # The first bytes of a ZIP archive with members, and of an empty ZIP archive.
 ZIP = (b"PK\x03\x04", b"PK\x05\x06")
@@ -94,7 +94,7 @@ def without_half_dates(rows: Iterator[Row], time: int) -> Iterator[Row]:
 
 def _rows(sheet: CalamineSheet) -> Iterator[Row]:
     rest = sheet.iter_rows()
-    top = list(islice(rest, LOOKED_AT))
+    top = list(islice(rest, SAMPLE_ROWS))
     width = _width(Counter(n for cells in top for n, cell in enumerate(cells, 1) if cell != ""))
     for number, cells in enumerate(chain(top, rest), 1):
         yield number, [cell if isinstance(cell, str) else _text(cell) for cell in cells[:width]]

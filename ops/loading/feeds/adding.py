@@ -54,7 +54,7 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         place = maps.find_place(client, typed)
         known_as = _other_name(name, place)
         url = maps.smallest_map(client, place)
-        extract = maps.look(client, url)
+        extract = maps.probe(client, url)
         entry = catalogue.find(f"{name} {place.name}", place.box) if with_crimes else None
         typer.echo(printable(f"Place: {place.full_name}"))
         typer.echo(f"Map: {maps.CREDIT}, {extract.url}, {extract.size / 1e6:,.1f} MB")
@@ -131,7 +131,7 @@ def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> No
     """
     try:
         with sources.understood(entry.url):
-            offer = sources.look(client, entry.url, entry.where, place.box)
+            offer = sources.probe(client, entry.url, entry.where, place.box)
             typer.echo(f"  Size: {offer.size()}.")
     except OperatorError as error:
         typer.echo(printable(f"  Size: not known, because {error}."))

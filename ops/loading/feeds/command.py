@@ -179,7 +179,7 @@ def check(city: OneCity = None) -> None:
 
 
 def _examine(client: web.Web, entry: catalogue.Entry) -> str:
-    offer = sources.look(client, entry.url, entry.where, [*entry.at, *entry.at])
+    offer = sources.probe(client, entry.url, entry.where, [*entry.at, *entry.at])
     if not offer.tables:
         return "the file exists; its columns were not checked"
     table = offer.tables[0]

@@ -132,7 +132,7 @@ def smallest_map(web: Web, place: Place) -> str:
     return min(covering)[1]
 
 
-def look(web: Web, url: str) -> Extract:
+def probe(web: Web, url: str) -> Extract:
     """Return today's version of a map.
 
     The address redirects to a dated file. The checksum is that of the dated file, because the two

@@ -130,7 +130,7 @@ def refresh(
 def _crimes(
     connection: psycopg.Connection, web: Web, feed: Feed, folder: Path, encoding: str | None
 ) -> tuple[Feed, bool]:
-    offer = sources.look(web, feed.url, feed.row_filter, box_of(connection, feed.city))
+    offer = sources.probe(web, feed.url, feed.row_filter, box_of(connection, feed.city))
     if encoding and offer.tables:
         raise FeedError("a portal states the encoding of its rows: leave out --encoding")
     # A download that reused months may have missed a correction, so its version expires.
@@ -254,7 +254,7 @@ def _has_lost_newest(summary: Summary) -> bool:
 
 
 def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> tuple[Feed, bool]:
-    extract = maps.look(web, feed.url)
+    extract = maps.probe(web, feed.url)
     if extract.md5 == feed.digest:
         return feed, False
     assert feed.bounds is not None

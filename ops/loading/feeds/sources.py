@@ -84,7 +84,7 @@ def recognise(url: str) -> tuple[Reader, dict[str, str]] | None:
     return None
 
 
-def look(web: Web, url: str, where: str | None, box: Box) -> Offer:
+def probe(web: Web, url: str, where: str | None, box: Box) -> Offer:
     """Ask the publisher what the feed offers, without downloading it.
 
     `{year}` in the address stands for each of the last three years that the publisher has. In the

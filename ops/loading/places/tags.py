@@ -55,7 +55,7 @@ _HELP_WITH_HOURS = {
 }
 """These kinds are so many that they count only if the map gives their hours."""
 _UNATTENDED_SHOPS = {"laundry", "storage_rental", "vending_machine"}
-_GONE = re.compile(r"\((historic(al)?|former(ly)?|closed|demolished|abandoned)\)", re.IGNORECASE)
+_DEFUNCT = re.compile(r"\((historic(al)?|former(ly)?|closed|demolished|abandoned)\)", re.IGNORECASE)
 _ROOFS = {"roof", "canopy", "carport", "bridge"}
 _AREAS = {
     ("natural", "water"): ("water", "water"),
@@ -148,7 +148,7 @@ def help_kind(tags: Tags, kind: str) -> str | None:
         or tags.get("self_service") == "only"
         or tags.get("shop") in _UNATTENDED_SHOPS
         or tags.get("vending")
-        or _GONE.search(tags.get("name", ""))
+        or _DEFUNCT.search(tags.get("name", ""))
         or (kind == "hospital" and tags.get("emergency") == "no")
     ):
         return None

@@ -137,4 +137,4 @@ def test_an_earlier_days_map_stands_in_for_a_missing_one(server):
     files = {dated: Answer(b"map"), f"{dated}.md5": Answer(b"0" * 32)}
     portal.extracts = {"region": (None, b"")}
     portal.trap = lambda path, _: files.get(path, Answer(b"", 404))
-    assert maps.look(client, f"{portal.url}/region-latest.osm.pbf").url.endswith(dated)
+    assert maps.probe(client, f"{portal.url}/region-latest.osm.pbf").url.endswith(dated)

@@ -55,7 +55,7 @@ def state(db: psycopg.Connection, alert_id: str) -> str:
     return db.execute(query, [alert_id]).fetchone()[0]
 
 
-def look(workers: Workers) -> None:
+def poll(workers: Workers) -> None:
     """Make a worker poll for replies, and wait until it has finished."""
     workers.db.execute("update core.reply_looks set looked_at = '-infinity', seen_until = now()")
     workers.enqueue("default", "fetch_replies")
@@ -72,12 +72,12 @@ def test_an_ok_reply_found_by_polling_acknowledges_the_alert_once_and_is_answere
     text(stand_ins, "OK")
     text(stand_ins, "OK", **{"from": "+442079460999"})
     workers.start("default")
-    look(workers)
+    poll(workers)
     wait_until(lambda: state(workers.db, alert_id) == "acknowledged")
     [answer] = stand_ins.recorder.wait(1, "sms")
     assert answer["address"] == alert_calls.MUM
     assert answer["text"].startswith("Thank you for helping Zoe")
-    look(workers)
+    poll(workers)
     assert alert_calls.events(workers.db, alert_id).count("acknowledged") == 1
     assert len(stand_ins.recorder.records("sms_list")) >= 2
     assert [each for each in stand_ins.recorder.records("sms") if each["service"] == "sms"] == [
@@ -97,7 +97,7 @@ def test_an_ok_does_not_acknowledge_a_later_alert(workers: Workers, stand_ins: S
         [second],
     )
     workers.start("default")
-    look(workers)
+    poll(workers)
     wait_until(lambda: state(workers.db, first) == "acknowledged")
     assert state(workers.db, second) == "active"
 
@@ -115,7 +115,7 @@ def test_a_missed_stop_withdraws_consent(
         text(stand_ins, f"Hello {number}", **{"from": f"+4420794609{number:02}"})
     text(stand_ins, "STOP", ago_s=90)
     workers.start("default")
-    look(workers)
+    poll(workers)
     query = "select state, blocked_by from core.contacts"
     wait_until(lambda: workers.db.execute(query).fetchone() == ("withdrawn", NUMBER))
 
@@ -128,11 +128,11 @@ def test_a_malformed_list_is_polled_again(workers: Workers, stand_ins: StandIns)
     for nonsense in ("", "<html>Bad gateway</html>", "[]", '{"messages": null}'):
         stand_ins.recorder.behave("nonsense", service="sms_list", text=nonsense, times=1)
         asked = len(stand_ins.recorder.records("sms_list"))
-        look(workers)
+        poll(workers)
         wait_until(lambda asked=asked: len(stand_ins.recorder.records("sms_list")) > asked)
         assert state(workers.db, alert_id) != "acknowledged"
     assert "twilio: could not list the received SMS, HTTP 200" in workers.logs()
-    look(workers)
+    poll(workers)
     wait_until(lambda: state(workers.db, alert_id) == "acknowledged")
     assert "Traceback" not in workers.logs()
 
@@ -151,7 +151,7 @@ def test_invalid_unicode_in_one_reply_does_not_block_the_others(
     listed = json.dumps({"messages": ["nonsense", {}, *entries]})
     stand_ins.recorder.behave("nonsense", service="sms_list", text=listed)
     workers.start("default")
-    look(workers)
+    poll(workers)
     wait_until(lambda: state(workers.db, alert_id) == "acknowledged")
     assert "Traceback" not in workers.logs()
 

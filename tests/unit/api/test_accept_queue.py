@@ -26,7 +26,7 @@ def test_a_burst_of_connections_is_accepted_within_a_few_event_loop_iterations()
         traffic = Traffic(None, CLIENTS, lambda: None)
         # Disable the deadline check, because this test uses plain uvicorn connections, which have
         # no deadlines.
-        traffic.look = lambda: None
+        traffic.check_timeouts = lambda: None
         server, listening = HttpServer(config, traffic, 0), config.bind_socket()
         serving = asyncio.create_task(server.serve([listening]))
         while not server.started:

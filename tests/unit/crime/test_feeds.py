@@ -43,7 +43,7 @@ def client():
 def read(portal, client, tmp_path):
     def rows(path, where=None):
         url = portal.url + path
-        offer = sources.look(client, url, where, (0, 50, 1, 51))
+        offer = sources.probe(client, url, where, (0, 50, 1, 51))
         files, _ = sources.fetch(client, url, offer, tmp_path)
         with files[0].open(newline="", encoding="utf-8") as file:
             return list(csv.DictReader(file))
@@ -98,7 +98,7 @@ def test_unchanged_months_come_from_the_copy(portal, client, tmp_path, monkeypat
 
     def download(last_digest):
         portal.sent = 0
-        offer = sources.look(client, url, None, ())
+        offer = sources.probe(client, url, None, ())
         copy = copies.Copy(last_digest, tmp_path, offer.tables)
         offer.tables = copy.tables()
         [file], _ = sources.fetch(client, url, offer, tmp_path)
@@ -169,7 +169,7 @@ def test_memory_is_flat_at_ten_times_the_rows(portal, client, tmp_path, kind):
         portal.reset([{"id": str(n), "what": "x" * 500} for n in range(rows)], page=1000)
         url = portal.url + ADDRESSES[kind]
         tracemalloc.start()
-        sources.fetch(client, url, sources.look(client, url, None, ()), tmp_path)
+        sources.fetch(client, url, sources.probe(client, url, None, ()), tmp_path)
         peaks.append(tracemalloc.get_traced_memory()[1])
         tracemalloc.stop()
     assert peaks[1] < 2 * peaks[0]

@@ -113,7 +113,7 @@ async def test_a_token_is_refused_after_its_signing_key_is_deleted(
     signer = Signing(known)
     token = signer.token(PERSON, SESSION)
     (known.signing_keys_directory / f"{key.kid}.jwk").unlink()
-    clock.now += signing._LOOK_EVERY + 1
+    clock.now += signing._SCAN_EVERY + 1
     assert not await accepted(Tokens(known, signer), token)
     assert signer.token(PERSON, SESSION) is None
 
