@@ -308,13 +308,14 @@ def test_an_unusable_analyst_address_is_refused(tmp_path, address: str) -> None:
 
 
 def test_check_lists_what_a_trial_installation_lacks_for_production(stack: Stack) -> None:
+    with stack.connect("admin", "primary") as db:
+        # The crimes of the test town have fixed dates.
+        db.execute("update ops.thresholds set amount = 36500 where name = 'crime_data_red_days'")
     done = saferoute("check", "--json", **stack.environment)
     assert done.returncode == 1, done.stderr
     found = json.loads(done.stdout)
     problems = {each["subject"] for each in found if each["level"] == "problem"}
-    assert problems - {"crime data"} == {
-        *("secrets", "public address", "channels", "backups", "availability")
-    }
+    assert problems == {"secrets", "public address", "channels", "backups", "availability"}
     assert {"Redis", "pg_dump", "database"} <= {e["subject"] for e in found if e["level"] == "ok"}
 
     done = saferoute("check", **stack.environment)

@@ -1,16 +1,9 @@
-"""Checks of the cities: the age of their crimes and maps, and their emergency numbers."""
+"""Checks of the cities: that one is real, that their maps are current, and emergency numbers."""
 
 import shlex
 
 from common.settings import Settings
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect
-
-_CITIES = """
-select c.name, (d.until at time zone c.time_zone - interval '1 s')::date,
-    core.crime_data_age(c.city_id, d.until)
-from core.cities as c, upper(core.city_data_period(c.city_id)) as d (until)
-order by c.name
-"""
 
 
 def crime_data(_: Settings) -> Verdicts:
@@ -19,18 +12,12 @@ def crime_data(_: Settings) -> Verdicts:
     from ops.loading.demo import city as demo_city
 
     with connect() as connection:
-        cities = connection.execute(_CITIES).fetchall()
-    if not cities:
+        names = {name for (name,) in connection.execute("select name from core.cities")}
+    if not names:
         yield "problem", "there is no city, so there are no routes: run `saferoute import osm FILE`"
-    for name, until, age in cities:
-        if name == demo_city.NAME:
-            yield (
-                "problem",
-                f"{name} is the made-up demo city: run `saferoute cities remove {name}`",
-                FOR_GOING_LIVE,
-            )
-        elif age == "recent":
-            yield "ok", f"{name} has crimes until {until}"
+    if demo_city.NAME in names:
+        command = f"`saferoute cities remove {demo_city.NAME}`"
+        yield "problem", f"{demo_city.NAME} is the made-up demo city: run {command}", FOR_GOING_LIVE
 
 
 def maps(_: Settings) -> Verdicts:

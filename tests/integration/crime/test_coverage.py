@@ -1,15 +1,12 @@
 """Tests that risk is known only in the areas and months for which a source reports street crime."""
 
 from collections.abc import Iterable
-from contextlib import nullcontext
 from pathlib import Path
 
 import psycopg
 import pytest
 
-from common.settings import Settings
 from ops.database import risk
-from ops.deployment.checklist import cities
 from ops.loading.crimes.loading import Request, load
 from ops.loading.crimes.summary import Summary
 from ops.shared.errors import OperatorError
@@ -166,15 +163,3 @@ def test_rows_beyond_a_forces_border_leave_the_risk_unknown_and_are_reported(
         city.execute(query, [WEST + x * STEP, SOUTH + MIDDLE]).fetchone()[0] for x in (1, SIDE - 2)
     ]
     assert known == [True, False]
-
-
-@pytest.mark.parametrize(("days", "level"), [(150, "green ok"), (200, "yellow"), (500, "red")])
-def test_check_judges_the_age_of_crime_data_as_walks_do(
-    db: psycopg.Connection, monkeypatch: pytest.MonkeyPatch, days: int, level: str
-) -> None:
-    build(db)
-    period = "tstzrange(now() - interval '9 years', now() - make_interval(days => %s))"
-    db.execute(f"update core.crime_coverage set covered_period = multirange({period})", [days])
-    monkeypatch.setattr(cities, "connect", lambda: nullcontext(db))
-    state = db.execute("select state from ops.concerns() where concern = 'crime_data'").fetchone()
-    assert [*state, *(verdict[0] for verdict in cities.crime_data(Settings()))] == level.split()

@@ -33,7 +33,11 @@ begin
     where c.imported_at < now() - (select core.threshold('map_yellow_days')::float8 * interval '1 day')
     union all
     select
-        'crime_data', case a.age when 'abandoned' then 'red' else 'yellow' end,
+        'crime_data',
+        case
+            when d.until < now() - (select core.threshold('crime_data_red_days')::float8 * interval '1 day') then 'red'
+            else 'yellow'
+        end,
         case
             when d.until is null then format('%s has no crime data, so the risk of its walks is unknown.', c.name)
             else format(
@@ -44,8 +48,7 @@ begin
         format('Run `saferoute import crime FILE --city %s`.', core.shell_word(c.name))
     from core.cities as c
     cross join lateral upper(core.city_data_period(c.city_id)) as d (until)
-    cross join lateral core.crime_data_age(c.city_id, d.until) as a (age)
-    where a.age is distinct from 'recent';
+    where core.crime_data_age(c.city_id, d.until) is distinct from 'recent';
 end
 $$;
 

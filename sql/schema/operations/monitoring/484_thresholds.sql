@@ -38,6 +38,7 @@ insert into ops.thresholds (name, amount, meaning) values
 ('budget_yellow_percent', 80, 'A budget is yellow from this share. It is red once it is spent.'),
 ('incident_yellow_s', 86400, 'A reported incident that waits longer for a moderator is yellow.'),
 ('map_yellow_days', 365, 'An older map is yellow.'),
+('crime_data_red_days', 400, 'Crime data that end longer ago are red. Some police publish only once a year.'),
 ('counter_yellow_percent', 50, 'Transaction ids and sequences are yellow from this share.'),
 ('counter_red_percent', 90, 'Transaction ids and sequences are red from this share.'),
 ('counter_yellow_days', 30, 'Transaction ids and sequences that last no longer are yellow.'),

@@ -1,5 +1,5 @@
 -- Tests the rule that says when a city's crime data are old, and the operator's concern that follows it.
-select plan(9);
+select plan(10);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Aged', 'UTC', 32618, st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326));
@@ -27,8 +27,11 @@ select is(pg_temp.age_after('4 months'), 'recent', 'data that the police publish
 select is(pg_temp.concern(), 'green', 'recent data are no concern');
 select is(pg_temp.age_after('181 days'), 'old', 'data are old after 180 days');
 select alike(pg_temp.concern(), 'yellow: The crime data of Aged end on 2%', 'old data are a concern');
-select is(pg_temp.age_after('9 years'), 'abandoned', 'data that even a yearly source would have renewed are abandoned');
-select alike(pg_temp.concern(), 'yellow: %', 'abandoned data wake no operator');
+select is(pg_temp.age_after('401 days'), 'old', 'data stay old');
+select alike(pg_temp.concern(), 'red: %', 'data that even a yearly source would have renewed are red');
+update ops.thresholds set amount = 500
+where name = 'crime_data_red_days';
+select alike(pg_temp.concern(), 'yellow: %', 'a DBA whose police publish more rarely can allow for that');
 
 update core.crime_coverage set source = 'wexbourne.example/crimes';
 select is(pg_temp.age_after('9 years'), 'recent', 'the crimes of the demo city never grow old');
