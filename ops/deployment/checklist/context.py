@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Iterator
-from contextlib import ExitStack, closing, contextmanager, suppress
+from contextlib import contextmanager
 
 import psycopg
 
@@ -18,36 +18,47 @@ Verdicts = Iterator[tuple[Level, str] | tuple[Level, str, bool]]
 FOR_GOING_LIVE = True
 TIMEOUT_S = 5
 """The timeout of each network operation and SQL statement of a check."""
-_TURN = threading.Lock()
-_shares_session = threading.Event()
-_idle: list[psycopg.Connection] = []
 
 
-@contextmanager
-def connect() -> Iterator[psycopg.Connection]:
-    """Connect as the owner. The checks take turns, because a small server has few connections."""
-    with _TURN, ExitStack() as stack:
-        connection = stack.enter_context(closing(_idle.pop() if _idle else maintenance.connect()))
-        connection.execute("select set_config('statement_timeout', %s, false)", [f"{TIMEOUT_S}s"])
-        yield connection
-        if _shares_session.is_set():
-            stack.pop_all()
-            _idle.append(connection)
+class _Session:
+    """The owner's database session. The checks take turns, as a small server has few of them."""
+
+    def __init__(self) -> None:
+        self._turn = threading.Lock()
+        self._is_shared = False
+        self._idle: psycopg.Connection | None = None
+
+    @contextmanager
+    def use(self) -> Iterator[psycopg.Connection]:
+        """Wait for the session. If the block fails, close it, so that the next check reconnects."""
+        with self._turn:
+            connection, self._idle = self._idle or maintenance.connect(), None
+            try:
+                connection.execute(f"set statement_timeout = '{TIMEOUT_S}s'")
+                yield connection
+                if self._is_shared:
+                    self._idle = connection
+            finally:
+                if self._idle is not connection:
+                    connection.close()
+
+    @contextmanager
+    def shared(self) -> Iterator[None]:
+        """Keep the session open between checks, since connecting costs more than their queries."""
+        self._is_shared = True
+        try:
+            yield
+        finally:
+            # This does not wait for its turn, because a check that hangs would never give it up.
+            self._is_shared = False
+            connection, self._idle = self._idle, None
+            if connection:
+                connection.close()
 
 
-@contextmanager
-def one_session() -> Iterator[None]:
-    """Let the checks pass their session on, since a new one costs more than most of their queries.
-
-    A check that fails closes it, so the next one connects anew.
-    """
-    _shares_session.set()
-    try:
-        yield
-    finally:
-        _shares_session.clear()
-        with suppress(IndexError):
-            _idle.pop().close()
+_SESSION = _Session()
+connect = _SESSION.use
+one_session = _SESSION.shared
 
 
 def own_profile() -> Profile | None:
