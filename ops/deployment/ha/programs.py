@@ -19,8 +19,9 @@ _OWN_SESSION = (
 """A prefix that gives a program on a simulated host its own share of the CPU, as a unit has.
 
 Linux shares the CPU between sessions, and each PostgreSQL backend is one. In supervisord's session,
-a Redis node on a busy machine waits so long that the others take it for dead. `setsid` would fork,
-because supervisord's children lead a process group.
+a Redis node on a busy machine waits so long that the others take it for dead, and after a reboot
+Patroni starts PostgreSQL only when all other programs have loaded. `setsid` would fork, because
+supervisord's children lead a process group.
 """
 
 
@@ -44,7 +45,7 @@ def programs(inventory: Inventory, host: Host, place: Place) -> tuple[Program, .
 
 
 def _patroni(place: Place, name: str) -> Program:
-    command = (str(place.patroni), f"{place.etc}/{name}.yaml")
+    command = _with_own_share(place, str(place.patroni), f"{place.etc}/{name}.yaml")
     # Allow 60 s to stop, because Patroni first stops PostgreSQL, which writes a checkpoint.
     return Program(name, command, "postgres", {"HOME": f"{place.data}/{name}"}, stop_s=60)
 
@@ -70,9 +71,12 @@ def _backup_watcher(place: Place) -> Program:
 
 
 def _redis(place: Place, number: int) -> Program:
-    command = ("/usr/bin/redis-server", f"{place.etc}/redis-{number}.conf")
-    prefix = _OWN_SESSION if place.is_simulated else ()
-    return Program(f"redis-{number}", (*prefix, *command), "redis")
+    command = _with_own_share(place, "/usr/bin/redis-server", f"{place.etc}/redis-{number}.conf")
+    return Program(f"redis-{number}", command, "redis")
+
+
+def _with_own_share(place: Place, *command: str) -> tuple[str, ...]:
+    return (*_OWN_SESSION, *command) if place.is_simulated else command
 
 
 def _platform_programs(inventory: Inventory, host: Host, place: Place) -> Iterator[Program]:
