@@ -109,7 +109,7 @@ def create_app(settings: Settings, backend: Backend, events: Events) -> Starlett
     async def lifespan(_app: Starlette) -> AsyncIterator[None]:
         await backend.open()
         yield
-        await outside.close()
+        outside.close()
         await track.close()
         await backend.close()
         auth.close()

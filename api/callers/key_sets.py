@@ -9,17 +9,19 @@ processes that start while the issuer is down.
 import asyncio
 import contextlib
 import logging
+import ssl
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Callable, Coroutine
-from http.client import HTTPException
 from typing import Any
+from urllib.parse import urlsplit
+from urllib.request import getproxies, proxy_bypass
 
+import httpx
 import jwt
 import orjson
 
 from api.callers.stored_keys import StoredKeys
+from common.http_client import TooLargeError, fetch, new_transport
 from common.settings.addresses import key_address
 from common.settings.issuers import OidcIssuer
 
@@ -34,9 +36,8 @@ TRUSTED_IF_URGENT = 7 * 24 * 3600.0
 than `TRUSTED`, because refusing an SOS is worse than accepting a revoked key.
 """
 _URGENT_WAIT = 1.0  # seconds that an urgent request waits for the issuer before using an old key
-_HEADERS = {"User-Agent": "safe-route", "Accept": "application/json"}
-"""We send our own User-Agent, because Cloudflare rejects urllib's default one with 403."""
-_TIMEOUT = 5  # seconds
+_HEADERS = {"accept": "application/json"}
+_TIMEOUT = 5  # seconds for each document
 _SIZE_LIMIT = 256 * 1024  # the largest accepted document, in bytes
 _DISCOVERY = "/.well-known/openid-configuration"
 _RSA = ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512")
@@ -71,7 +72,7 @@ class KeySet:
         `store` is the database's copy of the keys, and `source` is the name under which this
         issuer's keys are saved there.
 
-        `fetch` returns the key set. It may block, and may raise OSError or ValueError.
+        `fetch` returns the key set. It may block, and may raise one of `_FETCH_ERRORS`.
         """
         self._name, self._source = name, source
         self._fetch = fetch
@@ -178,17 +179,17 @@ class KeySet:
 
 _Keys = dict[str | None, dict[str, jwt.PyJWK]]
 """Keys by id and algorithm."""
-_FETCH_ERRORS = (OSError, HTTPException, ValueError, LookupError, AttributeError, TypeError)
+_REQUEST_ERRORS = (OSError, ValueError, TooLargeError, httpx.HTTPError, httpx.InvalidURL)
+_FETCH_ERRORS = (*_REQUEST_ERRORS, LookupError, AttributeError, TypeError)
 """Errors that mean that the issuer did not respond, or did not send a valid key set."""
 
 
 def _cause(error: Exception) -> str:
     """Describe why a key set could not be fetched."""
-    if isinstance(error, urllib.error.HTTPError):
-        error.close()
-        return f"HTTP {error.code} from {error.url}"
-    if isinstance(error, OSError | ValueError):
-        return f"{type(error).__name__}: {error}"
+    if isinstance(error, TimeoutError):
+        return f"no complete response within {_TIMEOUT} s"
+    if isinstance(error, _REQUEST_ERRORS):
+        return str(error) or type(error).__name__
     return f"unexpected response format: {type(error).__name__}"
 
 
@@ -226,23 +227,23 @@ def _discovered(issuer: str) -> str:
     return key_address(document["jwks_uri"])
 
 
-class _NoRedirects(urllib.request.HTTPRedirectHandler):
-    """Rejects redirects, so that a server cannot send us to an address that was not configured."""
-
-    def redirect_request(self, *_arguments: Any) -> None:
-        raise ValueError("the issuer's URL redirects: configure the final URL instead")
-
-
-_opener = urllib.request.build_opener(_NoRedirects)
-
-
 def _document(url: str) -> dict[str, Any]:
-    # The lint rule S310 (unchecked URL scheme) is suppressed, because `key_address` has already
-    # checked the scheme.
-    request = urllib.request.Request(url, headers=_HEADERS)  # noqa: S310
-    with _opener.open(request, timeout=_TIMEOUT) as answer:
-        text = answer.read(_SIZE_LIMIT + 1)
-    if len(text) > _SIZE_LIMIT:
-        raise ValueError(f"the issuer's response is larger than {_SIZE_LIMIT} bytes")
-    document: dict[str, Any] = orjson.loads(text)
+    # An issuer is often a company's own server, so use the system's authorities and proxy.
+    transport = new_transport(verify=ssl.create_default_context(), proxy=_proxy(url))
+    request = fetch(transport, "GET", url, max_bytes=_SIZE_LIMIT, headers=_HEADERS)
+    response, body = asyncio.run(asyncio.wait_for(request, _TIMEOUT))
+    if response.is_redirect:
+        raise ValueError("the issuer's URL redirects: configure the final URL instead")
+    if not response.is_success:
+        raise ValueError(f"HTTP {response.status_code} from {url}")
+    document: dict[str, Any] = orjson.loads(body)
     return document
+
+
+def _proxy(url: str) -> str | None:
+    """Return the proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY choose for this URL."""
+    parts = urlsplit(url)
+    proxy = getproxies().get(parts.scheme)
+    if proxy is None or proxy_bypass(parts.netloc):
+        return None
+    return proxy if "://" in proxy else f"http://{proxy}"

@@ -1,19 +1,11 @@
-"""Outgoing HTTP requests, with a total deadline, a size limit and no redirects.
+"""HTTP requests to providers and to people's endpoints, from the worker's threads.
 
-The requests run in one event loop per process, which can enforce that deadline. A socket timeout
-would not be enough, because a server that sends one byte a second keeps resetting it.
-
-Connections are never reused, for three reasons:
-
-- If a reused connection failed, we could not tell whether the message had arrived.
-- If a server sent an extra response, we would take it for the next message's.
-- We connect by IP address, so the connection could belong to another host at that address.
+The requests run in one event loop per process, which enforces their total deadline.
 """
 
 import asyncio
 import threading
 from collections.abc import Coroutine, Mapping
-from contextlib import aclosing
 from dataclasses import dataclass
 from typing import Any, TypeVar
 from urllib.parse import urlsplit, urlunsplit
@@ -21,6 +13,7 @@ from urllib.parse import urlsplit, urlunsplit
 import httpx
 import uvloop
 
+from common.http_client import TooLargeError, fetch, new_transport
 from common.providers.retry_after import wait_s
 from common.repair import parsed_json
 from worker.outside import public_addresses
@@ -30,9 +23,6 @@ CONNECT_S = 3.0
 TOTAL_S = 8.0
 """The deadline for a whole request. It must be shorter than a delivery's lease of 10 s."""
 _MOST_BYTES = 256 * 1024
-_HEADERS = {"user-agent": "safe-route", "accept": "*/*"}
-# The sending threads bound the connections. One provider that hangs could use up a limit here.
-_CONNECTIONS = httpx.Limits(max_connections=None, max_keepalive_connections=0)
 
 T = TypeVar("T")
 
@@ -68,8 +58,7 @@ class Outgoing:
         self._allows_loopback = allows_loopback
         self._loop = uvloop.new_event_loop()
         threading.Thread(target=self._loop.run_forever, name="outgoing", daemon=True).start()
-        # An AsyncClient would cost more CPU, and send one endpoint's cookies to the next.
-        self._transport = httpx.AsyncHTTPTransport(limits=_CONNECTIONS, trust_env=False)
+        self._transport = new_transport()
 
     def request(self, method: str, url: str, *, within_s: float = TOTAL_S, **how: Any) -> Answer:
         """Send a request to a provider whose URL comes from our settings. Further keyword arguments
@@ -100,7 +89,7 @@ class Outgoing:
         return await self._answer(
             "POST",
             target,
-            keeps_body=False,
+            max_bytes=0,
             content=content,
             headers={**headers, "Host": parts.netloc},
             extensions={"sni_hostname": parts.hostname},
@@ -115,6 +104,8 @@ class Outgoing:
             return asyncio.run_coroutine_threadsafe(in_time(), self._loop).result()
         except TimeoutError:
             raise TryAgainError("the request timed out") from None
+        except TooLargeError:
+            raise TryAgainError("the provider's response exceeds 256 kB") from None
         except httpx.ConnectTimeout:
             raise UnavailableError("cannot connect to the provider: timed out") from None
         except httpx.ConnectError:
@@ -127,30 +118,12 @@ class Outgoing:
             ) from None
 
     async def _answer(
-        self,
-        method: str,
-        url: str,
-        *,
-        keeps_body: bool = True,
-        auth: tuple[str, str] | None = None,
-        **how: Any,
+        self, method: str, url: str, *, max_bytes: int = _MOST_BYTES, **how: Any
     ) -> Answer:
-        request = httpx.Request(method, url, **how)
-        request.extensions["timeout"] = {"connect": CONNECT_S}
-        for name, value in _HEADERS.items():
-            request.headers.setdefault(name, value)
-        if auth is None and request.url.userinfo:
-            auth = (request.url.username, request.url.password)
-        if auth is not None:
-            request = next(httpx.BasicAuth(*auth).auth_flow(request))
-        async with aclosing(await self._transport.handle_async_request(request)) as response:
-            body = b""
-            if keeps_body:
-                async for chunk in response.aiter_bytes():
-                    body += chunk
-                    if len(body) > _MOST_BYTES:
-                        raise TryAgainError("the provider's response exceeds 256 kB")
-            return Answer(response.status_code, response.headers, body)
+        response, body = await fetch(
+            self._transport, method, url, max_bytes=max_bytes, connect_s=CONNECT_S, **how
+        )
+        return Answer(response.status_code, response.headers, body)
 
 
 def _port(url: str) -> int:

@@ -49,10 +49,9 @@ class Outside:
         self._google = GoogleRoutes(settings.google_routes_url, key) if key else None
         self.has_google = self._google is not None
 
-    async def close(self) -> None:
-        """Close all open connections."""
+    def close(self) -> None:
+        """Stop recording the outcomes of requests."""
         self._outbound.close()
-        await self._outgoing.close()
 
     async def walks(self, trip: Trip) -> Sequence[Json] | None:
         """Return the third-party engine's routes, not yet rated for risk. The result is empty if no

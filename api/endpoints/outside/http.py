@@ -1,7 +1,4 @@
-"""HTTP requests to routing engines, without redirects and with a limit on the response size.
-
-Keep-alive is off, because a request would fail if the server had just closed its idle connection.
-"""
+"""HTTP requests to routing engines."""
 
 from typing import Any
 
@@ -9,11 +6,11 @@ import httpx
 import orjson
 
 from api.endpoints.outside.breakers import NoAnswerError
+from common.http_client import TooLargeError, fetch, new_transport
 from common.providers.retry_after import wait_s
 
 _MOST_BYTES = 1024 * 1024
 """The size limit of a response, in bytes. Three routes of 30 km each take only 0.1 MB."""
-_CONNECTIONS = httpx.Limits(max_connections=None, max_keepalive_connections=0)
 
 Json = dict[str, Any]
 
@@ -23,17 +20,7 @@ class Outgoing:
 
     def __init__(self) -> None:
         """Create the client, which connects on demand."""
-        self._client = httpx.AsyncClient(
-            limits=_CONNECTIONS,
-            follow_redirects=False,
-            trust_env=False,
-            # Refuse compression: 1 MB of compressed data could expand to 1 GB.
-            headers={"User-Agent": "safe-route", "Accept-Encoding": "identity"},
-        )
-
-    async def close(self) -> None:
-        """Close all open connections."""
-        await self._client.aclose()
+        self._transport = new_transport()
 
     async def ask(self, method: str, url: str, **how: Any) -> tuple[int, Json]:
         """Send a request, and return the status and the JSON body. `how` is passed to httpx.
@@ -41,12 +28,9 @@ class Outgoing:
         Raises NoAnswerError if there is no valid response, or if the status is 429.
         """
         try:
-            async with self._client.stream(method, url, **how) as response:
-                body = b""
-                async for chunk in response.aiter_raw():
-                    body += chunk
-                    if len(body) > _MOST_BYTES:
-                        raise NoAnswerError("the routing engine's response exceeds 1 MB")
+            response, body = await fetch(self._transport, method, url, max_bytes=_MOST_BYTES, **how)
+        except TooLargeError:
+            raise NoAnswerError("the routing engine's response exceeds 1 MB") from None
         except (httpx.HTTPError, httpx.InvalidURL) as error:
             raise NoAnswerError(f"the request failed: {type(error).__name__}") from None
         status, answer = response.status_code, _object(body)

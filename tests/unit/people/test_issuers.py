@@ -3,6 +3,7 @@
 import asyncio
 import json
 import re
+import ssl
 import subprocess
 import sys
 import time
@@ -22,7 +23,9 @@ from api.shared.caller import Caller
 from api.shared.errors import RequestError
 from common.settings import Settings
 from common.system.paths import REPOSITORY
+from tests.support.certificates import write_certificate
 from tests.support.http_server import respond, serve_http
+from tests.support.ports import free_port
 
 KEY = ec.generate_private_key(ec.SECP256R1())
 OTHER = ec.generate_private_key(ec.SECP256R1())
@@ -303,3 +306,37 @@ def test_a_key_set_url_must_use_https_unless_it_is_on_this_machine(address: str)
     issuer: Any = {"issuer": "https://a.example", "audience": "b", "jwks_url": address}
     with pytest.raises(ValueError, match="https"):
         Settings(_env_file=None, oidc_issuers=(issuer,))
+
+
+async def test_keys_are_fetched_through_the_systems_proxy(provider, monkeypatch) -> None:
+    url = f"http://127.0.0.1:{free_port()}/keys"
+    provider.documents[url] = provider.documents["/a/keys"]
+    monkeypatch.setenv("http_proxy", provider.url.removeprefix("http://"))
+    monkeypatch.setenv("no_proxy", "")
+    assert await key_sets.KeySet.at(url).key("1", "ES256")
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    with pytest.raises(key_sets.NoKeysError):
+        await key_sets.KeySet.at(url).key("1", "ES256")
+
+
+async def test_an_issuers_certificate_needs_an_authority_of_the_system(tmp_path, monkeypatch):
+    class Issuer(BaseHTTPRequestHandler):
+        def setup(self) -> None:
+            self.request = tls.wrap_socket(self.request, server_side=True)
+            super().setup()
+
+        def do_GET(self) -> None:
+            with self.request:
+                body = json.dumps({"keys": [public(KEY, "1")]}).encode()
+                respond(self, 200, body, {"content-length": len(body)})
+
+    write_certificate(tmp_path, "localhost")
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    tls.load_cert_chain(tmp_path / "fullchain.pem", tmp_path / "privkey.pem")
+    monkeypatch.setenv("no_proxy", "localhost")
+    with serve_http(Issuer) as plain:
+        url = plain.replace("http://127.0.0.1", "https://localhost")
+        with pytest.raises(key_sets.NoKeysError):
+            await key_sets.KeySet.at(url).key("1", "ES256")
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "fullchain.pem"))
+        assert await key_sets.KeySet.at(url).key("1", "ES256")

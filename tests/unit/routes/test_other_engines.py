@@ -46,11 +46,7 @@ def engines() -> Iterator[StandIn]:
 
 
 async def ask(name: str, engines: StandIn) -> list[Json]:
-    outgoing = Outgoing()
-    try:
-        return [*await Engine(name, engines.url).walks(TRIP, _AnyTime(), outgoing, 5)]
-    finally:
-        await outgoing.close()
+    return [*await Engine(name, engines.url).walks(TRIP, _AnyTime(), Outgoing(), 5)]
 
 
 @pytest.mark.parametrize("name", ["osrm", "valhalla"])
@@ -101,4 +97,3 @@ async def test_no_engine_is_called_while_the_primary_is_down(engines: StandIn) -
     with pytest.raises(NoAnswerError, match="skipped the routing engine"):
         await engine.walks(TRIP, Outbound(_NoPrimary()), outgoing, 5)
     assert engines.asked == []
-    await outgoing.close()
