@@ -7,8 +7,16 @@ from typing import Annotated
 
 from typer import Argument, Option, Typer
 
-from common.settings import settings
-from ops.plan import analyses, charts, deployment, formulas, limits, measuring, model
+from ops.plan import (
+    analyses,
+    charts,
+    cpu_speed,
+    current_model,
+    deployment,
+    formulas,
+    limits,
+    measuring,
+)
 from ops.plan.cli_options import (
     AsCsv,
     AsJson,
@@ -20,9 +28,8 @@ from ops.plan.cli_options import (
     Tier,
     chosen,
 )
-from ops.plan.forecast_options import ForecastOptions, ranges
+from ops.plan.forecast_options import ForecastOptions
 from ops.plan.model import SEED, Model
-from ops.plan.model_prices import with_listed_prices
 from ops.plan.shown import Format, number, show, warnings
 from ops.shared.errors import OperatorError
 
@@ -47,8 +54,8 @@ def traffic(
     seed: Seed = SEED,
 ) -> None:
     """Forecast the load of the busiest hour, and the CPU, memory and disk that it needs."""
-    known = _model()
-    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), seed, shape)
+    known, changed = current_model.for_forecast(given)
+    options = ForecastOptions(tier, scenario, provider, changed, seed, shape)
     title = f"{tier} users, {scenario}: {options.scenario_of(known).meaning}"
     _show(known, options, title, chosen(as_json, as_csv), of_money=False)
 
@@ -65,8 +72,8 @@ def cost(
     seed: Seed = SEED,
 ) -> None:
     """Forecast the monthly cost of machines that can carry the scenario's busiest hour."""
-    known = _model()
-    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), seed, shape)
+    known, changed = current_model.for_forecast(given)
+    options = ForecastOptions(tier, scenario, provider, changed, seed, shape)
     title = (
         f"{tier} users on {provider}, ready for {options.scenario_of(known).scenario}, US dollars"
     )
@@ -81,10 +88,8 @@ def show_deployment(
     given: Settings = None,
 ) -> None:
     """Print a cluster's inventory, or one machine's SAFEROUTE_PROCESSES, for the forecast load."""
-    known = _model()
-    options = ForecastOptions(
-        tier, scenario, known.providers[0], ranges(known, given or []), shape=shape
-    )
+    known, changed = current_model.for_forecast(given)
+    options = ForecastOptions(tier, scenario, known.providers[0], changed, shape=shape)
     print(deployment.written(known, options))
 
 
@@ -101,9 +106,8 @@ def compare(
     seed: Seed = SEED,
 ) -> None:
     """Show the median of one quantity for every tier and scenario."""
-    known = _model()
+    known, changed = current_model.for_forecast(given)
     _check_quantity(known, quantity)
-    changed = ranges(known, given or [])
     rows = [
         {
             "scenario": scenario,
@@ -140,9 +144,9 @@ def sensitivity(
     seed: Seed = SEED,
 ) -> None:
     """Show which inputs cause most of a quantity's uncertainty. Measure those first."""
-    known = _model()
+    known, changed = current_model.for_forecast(given)
     _check_quantity(known, quantity)
-    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), seed, shape)
+    options = ForecastOptions(tier, scenario, provider, changed, seed, shape)
     found = analyses.sensitivity(known, options, quantity)
     form = chosen(as_json, as_csv)
     if form is Format.table:
@@ -164,10 +168,10 @@ def show_limits(
     as_csv: AsCsv = False,
 ) -> None:
     """Show the numbers of users at which a shape reaches its limits, and what to do then."""
-    known = _model()
+    known, changed = current_model.for_forecast(given)
     scenarios = [scenario] if scenario else list(known.scenarios)
     tier, provider = next(iter(known.tiers)), known.providers[0]
-    options = ForecastOptions(tier, scenarios[0], provider, ranges(known, given or []), shape=shape)
+    options = ForecastOptions(tier, scenarios[0], provider, changed, shape=shape)
     rows = [each.row() for each in limits.reached(known, options, scenarios)]
     form, advice = chosen(as_json, as_csv), []
     if form is Format.table:  # Print the advice below the table, so that the table stays narrow.
@@ -197,9 +201,9 @@ def explain(
     given: Settings = None,
 ) -> None:
     """Trace a quantity through its formulas to the inputs and prices, with their sources."""
-    known = _model()
+    known, changed = current_model.for_forecast(given)
     _check_quantity(known, quantity)
-    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), shape=shape)
+    options = ForecastOptions(tier, scenario, provider, changed, shape=shape)
     known = known.in_shape(options.shape_of(known))
     found = options.forecast(known)
     prices = known.prices_of(provider)
@@ -252,7 +256,7 @@ def inputs(as_json: AsJson = False, as_csv: AsCsv = False) -> None:
             "source": each.source,
             "as_of": each.as_of,
         }
-        for each in _model().inputs.values()
+        for each in current_model.load().inputs.values()
     ]
     show(rows, "Inputs (core.plan_inputs)", chosen(as_json, as_csv))
 
@@ -271,8 +275,8 @@ def optimise(
     as_csv: AsCsv = False,
 ) -> None:
     """Find the cheapest machines that are fast enough, and list other ways to save money."""
-    known = _model()
-    options = ForecastOptions(tier, scenario, provider, ranges(known, given or []), shape=shape)
+    known, changed = current_model.for_forecast(given)
+    options = ForecastOptions(tier, scenario, provider, changed, shape=shape)
     best = analyses.cheapest(known, options, within)
     rows = sorted(analyses.savings(known, options), key=lambda row: -float(str(row["saves"])))
     total = options.forecast(known).share("total_cost", 50)
@@ -297,8 +301,8 @@ def draw(
     given: Settings = None,
 ) -> None:
     """Write a page with each tier's costs and machines, and charts of the load and the costs."""
-    known = _model()
-    options = ForecastOptions("100k", scenario, provider, ranges(known, given or []), shape=shape)
+    known, changed = current_model.for_forecast(given)
+    options = ForecastOptions("100k", scenario, provider, changed, shape=shape)
     page = charts.draw(known, options, folder, _warnings(known, provider))
     print(f"wrote {page}")
 
@@ -359,15 +363,6 @@ def _price_notes(known: Model, options: ForecastOptions) -> list[str]:
     ]
 
 
-def _model() -> Model:
-    stored = model.read(settings().owner_conninfo)
-    if "live_connections" in settings().model_fields_set and "live_connections" in stored.inputs:
-        most = settings().live_connections
-        sockets = replace(stored.inputs["live_connections"], low=most, likely=most, high=most)
-        stored = replace(stored, inputs={**stored.inputs, sockets.name: sockets})
-    return with_listed_prices(stored, settings(), datetime.now(UTC))
-
-
 def _check_quantity(known: Model, quantity: str) -> None:
     if quantity not in known.quantities:
         raise OperatorError(
@@ -384,4 +379,4 @@ def _closing_notes(known: Model, options: ForecastOptions) -> list[str]:
 
 
 def _warnings(known: Model, provider: str) -> list[str]:
-    return warnings(known, provider, datetime.now(UTC).date())
+    return [cpu_speed.describe(known), *warnings(known, provider, datetime.now(UTC).date())]

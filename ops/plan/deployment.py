@@ -9,7 +9,7 @@ import numpy as np
 
 from ops.deployment.ha import inventory
 from ops.deployment.ha.inventory import Host, Inventory, Stateless
-from ops.plan import formulas
+from ops.plan import cpu_speed, formulas
 from ops.plan.forecast_options import ForecastOptions
 from ops.plan.model import Model
 from ops.servers import nodes, postgres
@@ -42,6 +42,8 @@ def written(model: Model, options: ForecastOptions) -> str:
     ]
     sockets = sizes["live_connections"]
     lines.append(f"# It assumes that SAFEROUTE_LIVE_CONNECTIONS is at least {sockets}.")
+    if shape.shape == "one-server":
+        lines.append(f"# {cpu_speed.describe(model)}")
     if sizes["hosts"] > 1:
         return "\n".join([*lines, *_cluster(sizes)])
     return "\n".join([*lines, *_machine(sizes, is_managed=shape.shape == "managed")])

@@ -1,6 +1,7 @@
 """Run `saferoute plan` in tests."""
 
 import json
+from subprocess import CompletedProcess
 from typing import Any
 
 import psycopg
@@ -17,9 +18,14 @@ def priced_as_in(connection: psycopg.Connection, model: Model) -> Model:
     return with_listed_prices(model, Settings(), now)
 
 
+def run_plan(where: dict[str, str], command: str, *words: object) -> CompletedProcess[str]:
+    """Run a forecast for a fixed speed of the cores, so that it is the same on every machine."""
+    return saferoute_here("plan", command, "--set", "cpu_speed=1", *words, **where)
+
+
 def asked(where: dict[str, str], *words: str) -> dict[str, Any]:
     """Run `saferoute plan` with `--json`, and return the parsed output."""
-    answer = saferoute_here("plan", *words, "--json", **where)
+    answer = run_plan(where, *words, "--json")
     assert answer.returncode == 0, answer.stderr
     found: dict[str, Any] = json.loads(answer.stdout)
     return found
@@ -32,6 +38,6 @@ def rows(where: dict[str, str], *words: str) -> dict[str, Any]:
 
 def refusal(where: dict[str, str], *words: str) -> str:
     """Run `saferoute plan`, expect exit code 2, and return the error message."""
-    answer = saferoute_here("plan", *words, **where)
+    answer = run_plan(where, *words)
     assert answer.returncode == 2, answer.stdout
     return answer.stderr

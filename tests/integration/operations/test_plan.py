@@ -14,8 +14,8 @@ from ops.plan.model import Model, Range, likeliest
 from ops.plan.shown import number
 from tests.support.accessibility import assert_accessible
 from tests.support.chromium import chromium
-from tests.support.command import owners_environment, saferoute_here
-from tests.support.plans import asked, priced_as_in, refusal, rows
+from tests.support.command import owners_environment
+from tests.support.plans import asked, priced_as_in, refusal, rows, run_plan
 
 
 @pytest.fixture
@@ -59,7 +59,7 @@ def test_setting_an_input_shifts_and_narrows_the_forecast(where: dict[str, str])
 def test_a_table_shows_the_tier_that_was_asked_for(where: dict[str, str]) -> None:
     words = ("traffic", "--tier", "10k", "--scenario", "new-years-eve")
     found = asked(where, *words)
-    shown = saferoute_here("plan", *words, **where).stdout
+    shown = run_plan(where, *words).stdout
     assert shown.startswith("10k users, new-years-eve")
     walks = next(row for row in found["rows"] if row["quantity"] == "walks_day")
     assert f"{walks['p50']:,.0f}" in shown
@@ -69,7 +69,7 @@ def test_a_table_shows_the_tier_that_was_asked_for(where: dict[str, str]) -> Non
 
 
 def test_explain_shows_a_value_and_the_sources_of_its_inputs(where: dict[str, str]) -> None:
-    answer = saferoute_here("plan", "explain", "api_processes", **where).stdout
+    answer = run_plan(where, "explain", "api_processes").stdout
     assert answer.startswith("api_processes = 2 processes")
     assert "Source: bench/rpc, commit" in answer
 
@@ -220,7 +220,7 @@ def simulated_run(
 
 
 def test_charts_writes_png_files_and_an_index_page(where: dict[str, str], tmp_path: Path) -> None:
-    answer = saferoute_here("plan", "charts", tmp_path / "charts", **where)
+    answer = run_plan(where, "charts", tmp_path / "charts")
     assert answer.returncode == 0, answer.stderr
     page = (tmp_path / "charts" / "index.html").read_text()
     pictures = sorted(path.name for path in (tmp_path / "charts").glob("*.png"))
@@ -231,8 +231,8 @@ def test_charts_writes_png_files_and_an_index_page(where: dict[str, str], tmp_pa
 async def test_the_charts_page_shows_costs_and_machines_on_a_phone(
     where: dict[str, str], tmp_path: Path
 ) -> None:
-    assert saferoute_here("plan", "charts", tmp_path, **where).returncode == 0
-    printed = json.loads(saferoute_here("plan", "cost", "--json", **where).stdout)["rows"]
+    assert run_plan(where, "charts", tmp_path).returncode == 0
+    printed = json.loads(run_plan(where, "cost", "--json").stdout)["rows"]
     medians = {row["quantity"]: number(row["p50"]) for row in printed}
     async with chromium() as browser:
         page = await browser.new_page(viewport={"width": 320, "height": 568}, is_mobile=True)

@@ -12,8 +12,8 @@ from common.system.paths import REPOSITORY
 from ops.plan import model
 from ops.plan.model import likeliest
 from ops.plan.model_prices import with_listed_prices
-from tests.support.command import owners_environment, saferoute_here
-from tests.support.plans import asked, priced_as_in, refusal, rows
+from tests.support.command import owners_environment
+from tests.support.plans import asked, priced_as_in, refusal, rows, run_plan
 from worker.models.gemini import Gemini
 
 NOW = datetime(2026, 12, 26, tzinfo=UTC)
@@ -40,13 +40,13 @@ def test_the_plan_for_a_thousand_users_is_one_small_server_by_default(where):
 
 @pytest.mark.parametrize("command", ["cost", "traffic", "sensitivity", "optimise", "explain calls"])
 def test_a_forecast_says_how_to_choose_the_number_of_users(where, command):
-    printed = " ".join(saferoute_here("plan", *command.split(), **where).stdout.split())
+    printed = " ".join(run_plan(where, *command.split()).stdout.split())
     assert "for 100k monthly active users. --tier takes 1k, 10k, 100k, 1M, 10M" in printed
 
 
 def test_the_cost_table_begins_with_the_total(where):
     total = rows(where, "cost")["total_cost"]["p50"]
-    assert f"{total:,.0f} a month" in saferoute_here("plan", "cost", **where).stdout.splitlines()[0]
+    assert f"{total:,.0f} a month" in run_plan(where, "cost").stdout.splitlines()[0]
 
 
 def test_sql_and_python_agree_on_every_shape(shared_db, known):

@@ -7,14 +7,13 @@ from dotenv import dotenv_values
 
 from ops.deployment.ha import inventory
 from ops.servers.counts import MOST, Budget, Counts
-from tests.support.command import saferoute_here
-from tests.support.plans import rows
+from tests.support.plans import rows, run_plan
 
 MILLION = "--tier 1M --scenario new-years-eve"
 
 
 def printed(where: dict[str, str], options: str) -> str:
-    answer = saferoute_here("plan", "deployment", *options.split(), **where)
+    answer = run_plan(where, "deployment", *options.split())
     assert answer.returncode == 0, answer.stderr
     return answer.stdout
 
@@ -70,7 +69,7 @@ def test_one_machine_gets_its_setting(where, shape):
     ],
 )
 def test_an_impossible_deployment_is_refused(where, options, reason):
-    answer = saferoute_here("plan", "deployment", *options.split(), **where)
+    answer = run_plan(where, "deployment", *options.split())
     assert (answer.returncode, answer.stdout) == (2, "")
     assert reason in answer.stderr
 

@@ -108,7 +108,12 @@ insert into core.plan_inputs (name, low, likely, high, unit, meaning, source, as
 ('worker_s_a_report', 0.1, 0.5, 3, 's CPU', 'A worker''s CPU for the report of a walk.', 'assumption', '2026-12-20', false),
 ('bytes_out_a_call', 500, 1500, 4000, 'bytes', 'The size of a response, compressed and with headers.', 'answers of the demo city', '2026-12-20', false),
 ('bytes_out_a_search', 4000, 9000, 20000, 'bytes', 'The size of the response to a route search.', 'answers of the demo city', '2026-12-20', false),
-('busy_cost_share', 1.32, 1.75, 3.07, 'of the cost', 'The CPU cost of one additional call on a busy server, divided by the sum of its unit costs. The default suits slow cores and a year''s data; fast cores with a young database need about 0.43.', 'bench/capacity, commit f6b2c900, on 2 cores, Intel(R) Xeon(R) Processor @ 2.00GHz, 24 GB', '2027-01-01', false),
+('busy_cost_share', 1.32, 1.75, 3.07, 'of the cost', 'The CPU cost of one additional call on a busy server, divided by the sum of its unit costs. The default is for a cpu_speed of 1 and a year''s data.', 'bench/capacity, commit f6b2c900, on 2 cores, Intel(R) Xeon(R) Processor @ 2.00GHz, 24 GB', '2027-01-01', false),
+(
+    'cpu_speed', 1, 1, 1, 'times',
+    'The speed of one server''s cores. `saferoute plan` measures it, unless you change this row.',
+    'the 2.0 GHz Xeon of bench/capacity', '2027-01-01', false
+),
 ('utilisation', 0.5, 0.6, 0.7, 'of a core', 'The highest CPU utilisation to plan for. Latency rises steeply above it.', 'a queue with random arrivals waits as long as it works at 50 %, and 2.3 times as long at 70 %', '2026-12-20', false)
 on conflict (name) do update set meaning = excluded.meaning;
 

@@ -60,7 +60,12 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('redis_memory_gb', 530, 'Redis', 'GB', '(users * daily_share * redis_bytes_a_session + watched * redis_bytes_a_walk) / 1000000000 + 0.05', 'Memory for sessions, rate limits and newest positions.'),
 
 ('all_parts_cores', 534, 'all', 'cores', 'gateway_cores + api_cores + live_cores + routing_cores + worker_cores + redis_cores + primary_cores + read_cores', 'CPU of all parts together, at the unit costs that were measured under light load.'),
-('one_server_cores', 535, 'all', 'cores', 'least(all_parts_cores, 0.35) * (1 - busy_cost_share) + all_parts_cores * busy_cost_share', 'CPU of everything, if it all runs on one server. CPU above 0.35 cores, the load at which unit costs are measured, is multiplied by busy_cost_share.'),
+(
+    'one_server_cores', 535, 'all', 'cores',
+    'least(all_parts_cores, 0.35) + greatest(0, all_parts_cores - 0.35) * busy_cost_share / cpu_speed',
+    'CPU of everything, if it all runs on one server. CPU above 0.35 cores, the load at which unit costs are measured, '
+    'is multiplied by busy_cost_share and divided by cpu_speed.'
+),
 
 ('post_p99_ms', 540, 'waiting', 'ms', 'post_ms_alone / (1 - utilisation * utilisation)', 'p99 latency of an upload, modelled as a queue for two cores. It holds up to a utilisation of 0.7.'),
 ('read_p99_ms', 550, 'waiting', 'ms', 'read_ms_alone / (1 - utilisation * utilisation)', 'p99 latency of a read-only call.'),
