@@ -7,7 +7,6 @@ import random
 import re
 import time
 from collections.abc import Callable, Iterator
-from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
@@ -19,17 +18,17 @@ from pytest_postgresql.executors import NoopExecutor
 
 from common.settings import settings
 from common.system.paths import REPOSITORY
+from tests.support.analysed_street import WALK, settle
 from tests.support.models import model_stand_in
 from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
 from tests.support.queries import call_as
-from tests.support.small_city import SOUTH, STEP, WEST, Row, build, commit_crimes
+from tests.support.small_city import WEST
 from tests.support.workers import Workers, wait_until
 from worker.analyses import instructions, overnight
 from worker.analyses import writing as analyses
 from worker.runtime import database
 
-WALK = json.dumps({"type": "LineString", "coordinates": [[WEST, SOUTH], [WEST + 4 * STEP, SOUTH]]})
 MANUAL = REPOSITORY / "docs/how-to/look-after-spending.md"
 AT_HOME = dict(re.findall(r"^(SAFEROUTE_AI_\w+)=(\S+)", MANUAL.read_text(), re.MULTILINE))
 REAL_MODEL = os.environ.get("SAFEROUTE_TEST_MODEL_URL", "")
@@ -40,19 +39,6 @@ OWN_SETTINGS = {name: os.environ[name] for name in AT_HOME if name in os.environ
 def stand_in() -> Iterator[httpx.Client]:
     with model_stand_in() as client:
         yield client
-
-
-def settle(db: psycopg.Connection) -> None:
-    """Build a small city with some crimes along one street."""
-    db.autocommit = True
-    build(db)
-    at = datetime(2017, 5, 3, 21, tzinfo=UTC)
-    rows: list[Row] = [
-        (str(n), at + n * timedelta(hours=5), "exact", "small assault", WEST + n % 5 * STEP, SOUTH)
-        for n in range(20)
-    ]
-    commit_crimes(db, rows)
-    db.execute("select core.refresh_risk()")
 
 
 @pytest.fixture(scope="module")

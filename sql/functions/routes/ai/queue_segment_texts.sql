@@ -28,7 +28,7 @@ begin
     if cardinality(v_missing) = 0 or core.is_ai_budget_spent('analysis') then
         return;
     end if;
-    insert into core.segment_texts as t (
+    insert into core.segment_texts (
         cell, week_part, language, version, model, prompt_version, is_review, provider, is_stand_in,
         figures, data_period, risk, due_at)
     select distinct on (s.cell)
@@ -38,13 +38,25 @@ begin
     where s.cell = any(v_missing)
     -- Lock rows in a fixed order, so that two transactions that cover the same cells cannot deadlock.
     order by s.cell asc, s.risk desc
-    on conflict (cell, week_part, language, version, model, prompt_version) do update set
-        -- If the text is already queued for the overnight batch, move it to the standard service tier, which writes it
-        -- promptly, because a user is now waiting for it.
-        tier = 'standard', claim_id = null, claimed_until = null, asked_at = excluded.asked_at, due_at = excluded.due_at
-    where t.tier = 'batch' and t.state = 'queued';
+    -- "Do update" would lock every existing text. A worker skips locked texts, and would call the model twice.
+    on conflict do nothing;
     get diagnostics v_queued = row_count;
-    if v_queued > 0 then
+    -- If a text is queued for the overnight batch, move it to the standard service tier, which writes it promptly,
+    -- because a user is now waiting for it.
+    update core.segment_texts as t
+    set tier = 'standard', claim_id = null, claimed_until = null, asked_at = clock_timestamp(),
+        due_at = clock_timestamp() + v_patience
+    where t.cell = any(v_missing) and (t.cell, t.week_part, t.language, t.version, t.model, t.prompt_version) in (
+        select o.cell, o.week_part, o.language, o.version, o.model, o.prompt_version
+        from jsonb_to_recordset(p_analysis.stretches) as s (cell text, figures jsonb)
+        inner join core.segment_texts as o on o.cell = s.cell and o.version = core.figures_version(s.figures)
+        where o.cell = any(v_missing) and o.week_part = p_analysis.week_part and o.language = p_analysis.language
+            and o.model = v_model.model and o.prompt_version = v_model.prompt_version
+            and o.tier = 'batch' and o.state = 'queued'
+        order by o.cell
+        for update of o
+    );
+    if found or v_queued > 0 then
         perform core.enqueue_task('default', 'write_texts', '[]');
     end if;
 end
