@@ -22,8 +22,8 @@ REFERENCE_SPEED = 2.5
 """The speed of the reference machine. No machine gets more, because no faster one was measured."""
 _DEFAULT_SOURCE = "the 2.0 GHz Xeon of bench/capacity"
 _MEASURED = "measured on this machine"
-_SECONDS = 0.5
-"""The CPU time for which each workload is repeated."""
+_SECONDS = 1.5
+"""The CPU time that the measurement takes."""
 _QUERY = """
 with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 500)
 select count(distinct n * 7919 % 1009), max(n || 'th') from numbers group by n % 10
@@ -48,19 +48,22 @@ REFERENCE_S: Mapping[Callable[[], None], float] = {_run_query: 260e-6, _convert_
 
 def measure() -> float:
     """Return this machine's speed, judged by the workload at which it is worse."""
-    share = min(seconds / cpu_seconds(work) for work, seconds in REFERENCE_S.items())
+    share = min(REFERENCE_S[work] / seconds for work, seconds in shortest_times().items())
     return max(0.1, round(REFERENCE_SPEED * min(1, share), 1))
 
 
-def cpu_seconds(work: Callable[[], None]) -> float:
-    """Return the shortest CPU time of many runs of `work`.
+def shortest_times() -> dict[Callable[[], None], float]:
+    """Run the workloads in turns, and return each one's shortest CPU time in seconds.
 
     On a busy machine, other programs also inflate CPU time, but rarely that of every short run.
     """
-    shortest, until = math.inf, time.thread_time() + _SECONDS
-    while (began := time.thread_time()) < until:
-        work()
-        shortest = min(shortest, time.thread_time() - began)
+    shortest = dict.fromkeys(REFERENCE_S, math.inf)
+    until = time.thread_time() + _SECONDS
+    while time.thread_time() < until:
+        for work in REFERENCE_S:
+            began = time.thread_time()
+            work()
+            shortest[work] = min(shortest[work], time.thread_time() - began)
     return shortest
 
 

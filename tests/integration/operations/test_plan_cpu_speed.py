@@ -28,9 +28,9 @@ def test_the_speed_is_measured_and_named_so_that_the_forecast_can_be_repeated(wh
 
 @pytest.mark.parametrize(("slowness", "speed"), [(0.1, 2.5), (1, 2.5), (2.5, 1), (5, 0.5)])
 def test_the_slower_workload_decides_and_nothing_beats_the_reference(monkeypatch, slowness, speed):
-    query_s, json_s = cpu_speed.REFERENCE_S.values()
-    times = iter([query_s / 10, json_s * slowness])
-    monkeypatch.setattr(cpu_speed, "cpu_seconds", lambda _: next(times))
+    (first, first_s), (second, second_s) = cpu_speed.REFERENCE_S.items()
+    times = {first: first_s / 10, second: second_s * slowness}
+    monkeypatch.setattr(cpu_speed, "shortest_times", lambda: times)
     assert cpu_speed.measure() == speed
 
 
