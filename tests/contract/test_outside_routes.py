@@ -101,7 +101,7 @@ def engines(stand_in: StandIn, database: psycopg.Connection) -> StandIn:
     stand_in.walks = [walk(database, BACK_LANE)]
     stand_in.instead, stand_in.hangs = None, False
     stand_in.bounds = (-180, -90, 180, 90)
-    stand_in.asked.clear()
+    stand_in.requests.clear()
     return stand_in
 
 
@@ -143,7 +143,7 @@ def test_no_other_engine_is_asked_for_a_walk_that_it_would_get_wrong(
         answer = caller.post(PATH, json=trip | needs)
         assert "alternative 1" not in labels(answer)
         assert "No other routing engine was asked" in answer.json()["notice"]
-    assert not engines.asked
+    assert not engines.requests
 
 
 def test_other_engines_walks_are_timed_at_her_pace(caller: httpx.Client, trip: Trip) -> None:
@@ -203,7 +203,7 @@ def test_a_bad_engine_response_does_not_affect_our_walks(
     assert labels(answer) == ["shortest", "balanced, safest"]
     assert answer.json()["notice"] == UNANSWERED
     assert answer.json()["google_duration_s"] is None
-    assert len(engines.asked) == 2  # A redirect is not followed.
+    assert len(engines.requests) == 2  # A redirect is not followed.
 
 
 def test_an_engines_route_that_misses_the_requested_endpoints_is_dropped(
@@ -240,9 +240,9 @@ def test_repeated_failures_open_the_circuit_breaker(
     eventually(lambda: database.execute(closed_off).fetchone() == (2,))
     database.execute("update core.outbound_services set open_until = now() + interval '1 h'")
     engines.instead = None
-    engines.asked.clear()
+    engines.requests.clear()
     assert caller.post(PATH, json=trip).json()["notice"] == UNANSWERED
-    assert engines.asked == []
+    assert engines.requests == []
     # After the pause, one successful call closes the circuit breaker.
     database.execute("update core.outbound_services set open_until = now()")
     assert len(labels(caller.post(PATH, json=trip))) == 3
@@ -307,12 +307,12 @@ def test_tokens_and_key_scopes_are_checked(
     assert len(labels(caller.post(PATH, json=trip, headers=bearer()))) == 3
     with_routes, without = key("routes"), key("reads")
     eventually(lambda: caller.post(PATH, json=trip, headers=with_routes).status_code == 200)
-    engines.asked.clear()
+    engines.requests.clear()
     assert_error(caller.post(PATH, json=trip, headers=without), 403, "SR061")
     assert_error(
         caller.post(PATH, json=trip, headers={"Authorization": "Bearer x"}), 401, "PGRST301"
     )
-    assert engines.asked == []
+    assert engines.requests == []
 
 
 def test_the_route_has_request_ids_cors_limits_and_metrics(

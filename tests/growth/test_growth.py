@@ -12,7 +12,7 @@ import pytest
 
 from ops.servers import nodes
 from tests.growth import errands, evening, night
-from tests.growth.allowances import EVERYTHING, MAY_GROW, NOT_MEASURED, SCHEDULED, WRITES_NOTHING
+from tests.growth.exemptions import EVERYTHING, MAY_GROW, NOT_MEASURED, SCHEDULED, WRITES_NOTHING
 from tests.growth.town import ENTRY_POINTS, MeteredTown, Veteran
 from tests.life_cycle.walker import password_hash
 from tests.support import aged, demo_city
@@ -138,7 +138,7 @@ def test_no_work_grows_with_what_is_stored(towns: list[MeteredTown], unit: str) 
             if is_scan or many.total() > MOST_GROWTH * few.total() + SPARE[unit]:
                 most = dict((many - few).most_common(3))
                 grown[name] = f"{name}, {scene}: {few.total()} to {many.total()} {unit}, {most}"
-    assert not grown, "\n".join(["Fix these, or give a reason in allowances.py:", *grown.values()])
+    assert not grown, "\n".join(["Fix these, or give a reason in exemptions.py:", *grown.values()])
 
 
 def without(counts: Counter[str], tables: list[str]) -> Counter[str]:

@@ -9,7 +9,7 @@ import psycopg
 import pytest
 
 from tests.growth import errands, evening
-from tests.growth.allowances import LOCKS_MORE, NOT_MEASURED, OPENS_ALL_REGIONS
+from tests.growth.exemptions import LOCKS_MORE, NOT_MEASURED, OPENS_ALL_REGIONS
 from tests.growth.town import ENTRY_POINTS, MeteredTown, Veteran
 from tests.support import aged
 from tests.support.postgres import conninfo

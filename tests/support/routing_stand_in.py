@@ -49,13 +49,13 @@ class StandIn:
     instead: Answer | None = None
     """If set, this is the response to every request."""
     hangs: bool = False
-    asked: list[str] = field(default_factory=list)
+    requests: list[str] = field(default_factory=list)
     """Paths of the requests so far."""
     ended: Event = field(default_factory=Event)
 
     def answer(self, method: str, address: str, headers: Any, body: bytes) -> Answer:
         path = urlsplit(address).path
-        self.asked.append(path)
+        self.requests.append(path)
         if self.hangs:
             self.ended.wait()
         if self.instead is not None:

@@ -96,4 +96,4 @@ async def test_no_engine_is_called_while_the_primary_is_down(engines: StandIn) -
     engine, outgoing = Engine("osrm", engines.url), Outgoing()
     with pytest.raises(NoAnswerError, match="skipped the routing engine"):
         await engine.walks(TRIP, Outbound(_NoPrimary()), outgoing, 5)
-    assert engines.asked == []
+    assert engines.requests == []
