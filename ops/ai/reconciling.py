@@ -14,32 +14,11 @@ because prices are rounded, and a model call at midnight may be billed on either
 _HALF_A_CENT = 0.005
 """The rounding error allowed for each line of an invoice."""
 _CALLS = """
-select
-    c.model,
-    coalesce(sum(m.amount) filter (where b.is_ours and c.state = 'settled'), 0)::float8 as ours,
-    -- The invoice may add model calls with an unknown outcome, and batches of the day before.
-    coalesce(sum(m.amount) filter (where not b.is_ours or c.state = 'reserved'), 0)::float8 as more,
-    -- Batches of the last day may be on the next invoice instead.
-    coalesce(sum(m.amount) filter (where b.is_late and c.state = 'settled'), 0)::float8 as less
-from core.ai_calls as c
-cross join (
-    select
-        %(begins)s::timestamp at time zone %(zone)s as begins_at,
-        %(ends)s::timestamp at time zone %(zone)s as ends_at
-) as i
-cross join lateral (
-    select
-        case when %(unit)s = 'tokens' then c.input_tokens + c.output_tokens else c.cost end
-            as amount
-) as m
-cross join lateral (
-    select
-        c.asked_at >= i.begins_at as is_ours,
-        c.tier = 'batch' and c.asked_at >= i.ends_at - interval '1 day' as is_late
-) as b
-where c.provider = %(provider)s and c.state <> 'free' and c.asked_at < i.ends_at
-    and (b.is_ours or c.tier = 'batch' and c.asked_at >= i.begins_at - interval '1 day')
-group by c.model
+select model, recorded::float8, possibly_more::float8, possibly_less::float8
+from core.invoiced_ai_calls(
+    %(provider)s, %(begins)s::timestamp at time zone %(zone)s,
+    %(ends)s::timestamp at time zone %(zone)s, %(in_tokens)s
+)
 """
 
 
@@ -79,7 +58,7 @@ def compare(connection: psycopg.Connection, invoice: Invoice) -> Comparison | No
     """Compare an invoice with our model calls in its period. Return None if there were none."""
     values = {
         "provider": invoice.provider,
-        "unit": invoice.unit,
+        "in_tokens": invoice.unit == "tokens",
         "begins": invoice.begins,
         "ends": invoice.ends,
         "zone": invoice.zone,

@@ -2,6 +2,7 @@
 
 from collections import Counter, deque
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from functools import partial
 from typing import Annotated, Any
 
@@ -128,11 +129,8 @@ def apply_rules(connection: psycopg.Connection, expired: Counter[str]) -> None:
     Count each rule's rows in `expired`. If a rule fails, apply the others, and raise OperatorError
     at the end.
     """
-    connection.execute(
-        "update core.retentions set kept_for = greatest(kept_for, make_interval(days => %s))"
-        " where name = 'decisions'",
-        [settings().backup_days + BACKUPS_OUTLAST],
-    )
+    oldest_backup = timedelta(days=settings().backup_days + BACKUPS_OUTLAST)
+    connection.execute("select core.keep_decisions_for_backups(%s)", [oldest_backup])
     problems: list[str] = []
     query = "select name from core.retentions where due_when is not null order by name"
     unfinished = deque(name for (name,) in connection.execute(query))

@@ -22,10 +22,6 @@ select
 from core.outbound_messages where message_id = %s
 """
 _WAITING = "select count(*) from pgmq.q_alarm where vt <= clock_timestamp()"
-_WITHDRAW = """
-update core.outbound_messages set status = 'failed', parameters = '{}'
-where message_id = %s and status = 'queued'
-"""
 _SETTINGS = {
     "sms": "SAFEROUTE_TWILIO_* or the gateways in SAFEROUTE_PROVIDERS_FILE",
     "email": "SAFEROUTE_SMTP_URL and SAFEROUTE_MAIL_FROM",
@@ -72,7 +68,7 @@ def send_test(
             progress = _follow(connection, message["message_id"], wait)
         finally:
             # Otherwise the message would be retried, and arrive during a later test.
-            connection.execute(_WITHDRAW, [message["message_id"]])
+            connection.execute("select core.withdraw_message(%s)", [message["message_id"]])
     if not progress.was_claimed:
         _stop(
             "worker",

@@ -7,7 +7,7 @@ run is interrupted, `tidy` completes or deletes the file that the run left behin
 
 import secrets
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
@@ -32,6 +32,12 @@ select format('%%I.%%I', n.nspname, c.relname), pg_table_size(c.oid)
 from pg_class as c inner join pg_namespace as n on n.oid = c.relnamespace
 where c.oid = %(table)s::regclass or c.oid in (select relid from pg_partition_tree(%(table)s))
 order by c.relname
+"""
+_RECORD = """
+select core.record_archive(
+    %(parent)s::regclass, %(lower)s, %(upper)s, %(name)s, %(digest)s, %(bytes)s, %(leaf_rows)s,
+    %(content)s, %(replaced)s
+)
 """
 _BLOCK_ROWS = 500
 _PROGRESS_ROWS = 10_000
@@ -133,19 +139,11 @@ def write(
 ) -> Archive:
     """Dump a time partition with all its leaf partitions to a file, verify it, and record it.
 
-    The new archive supersedes an earlier archive of the same partition if the earlier archive's
-    rows are still in `table`. That happens in two cases: the partition was never dropped after
-    being archived, or the earlier archive was restored into it. `connection` must come from
-    `maintenance.exclusive()`.
+    `core.record_archive` decides which earlier archives it supersedes, and their files are deleted.
+    `connection` must come from `maintenance.exclusive()`.
     """
-    return _write(
-        connection,
-        {"parent": parent, "lower": lower, "upper": upper, "replaced": None},
-        table,
-        "parent = %(parent)s::regclass and lower_bound = %(lower)s"
-        " and (dropped_at is null or restored_at is not null and restored_as is null)",
-        watch,
-    )
+    values = {"parent": parent, "lower": lower, "upper": upper, "replaced": None}
+    return _write(connection, values, table, watch)
 
 
 def replace(
@@ -161,7 +159,7 @@ def replace(
         "upper": archive.upper_bound,
         "replaced": archive.archive_id,
     }
-    return _write(connection, values, table, "archive_id = %(replaced)s", watch)
+    return _write(connection, values, table, watch)
 
 
 def tidy(connection: psycopg.Connection) -> None:
@@ -251,11 +249,7 @@ def copy(
 
 
 def _write(
-    connection: psycopg.Connection,
-    values: dict[str, object],
-    table: str,
-    supersedes: str,
-    watch: Watch,
+    connection: psycopg.Connection, values: Mapping[str, object], table: str, watch: Watch
 ) -> Archive:
     tidy(connection)
     archive_files.require_space(size(connection, table))
@@ -283,11 +277,10 @@ def _write(
         "name": name,
         "digest": digest,
         "bytes": file_bytes,
-        "rows": sum(counts.values()),
         "leaf_rows": Jsonb(counts),
         "content": content,
     }
-    archive_id = _record(connection, entry, supersedes)
+    archive_id = _record(connection, entry)
     tidy(connection)
     return find(connection, archive_id)
 
@@ -305,36 +298,9 @@ def _compare(name: str, counts: dict[str, int], watch: Watch) -> None:
             )
 
 
-def _record(connection: psycopg.Connection, entry: dict[str, object], supersedes: str) -> int:
-    """Insert the new archive into `core.partition_archives`, and return its id.
-
-    Earlier archives that match the SQL condition `supersedes` are marked as superseded by it.
-    """
-    statement = f"""
-        with entered as (
-            insert into core.partition_archives (
-                parent, lower_bound, upper_bound, file_name, file_digest, file_bytes,
-                row_count, leaf_rows, dropped_at, restored_at, restored_as, keep_until,
-                content_digest
-            )
-            select %(parent)s::regclass, %(lower)s, %(upper)s, %(name)s, %(digest)s, %(bytes)s,
-                %(rows)s, %(leaf_rows)s, r.dropped_at, r.restored_at, r.restored_as, r.keep_until,
-                %(content)s
-            from (values (%(replaced)s::bigint)) as v (archive_id)
-            left join core.partition_archives as r on r.archive_id = v.archive_id
-            returning archive_id
-        ),
-
-        earlier as (
-            update core.partition_archives
-            set superseded_by = (select archive_id from entered)
-            where superseded_by is null and {supersedes}
-        )
-
-        select archive_id from entered"""  # noqa: S608
-    row = connection.execute(statement, entry).fetchone()
-    assert row is not None
-    return int(row[0])
+def _record(connection: psycopg.Connection, entry: Mapping[str, object]) -> int:
+    [(archive_id,)] = connection.execute(_RECORD, entry)
+    return int(archive_id)
 
 
 def _quoted(connection: psycopg.Connection, table: str) -> str:

@@ -30,14 +30,6 @@ left join core.crime_name_suggestions as s
     on s.published_name = lower(btrim(n.published_category)) and s.is_accepted
 order by n.crimes desc, name, n.category
 """
-_MAP = """
-with overruled as (
-    delete from core.crime_name_suggestions where published_name = lower(btrim(%(name)s))
-)
-insert into core.crime_category_names (published_name, category)
-values (lower(btrim(%(name)s)), %(category)s)
-on conflict (published_name) do update set category = excluded.category
-"""
 _CORRECT = """
 select published_category as name, old_category as was, category, crimes
 from core.correct_crime_categories(%s)
@@ -91,7 +83,7 @@ def map_name(
                 f"there is no category {category!r}: choose one of {', '.join(known)}"
             )
         with connection.transaction(force_rollback=dry_run):
-            connection.execute(_MAP, {"name": name, "category": chosen})
+            connection.execute("select core.map_crime_name(%s, %s)", [name, chosen])
             corrected = _rows(connection, _CORRECT, name)
         typer.echo(f"Crimes named {name!r} now have the category {chosen}.")
         _finish(connection, corrected, dry_run)

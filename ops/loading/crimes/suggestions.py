@@ -37,14 +37,6 @@ insert into core.crime_name_suggestions (published_name, category, model) values
 on conflict (published_name) do update set
     category = excluded.category, model = excluded.model, suggested_at = now(), is_accepted = false
 """
-_ACCEPT = """
-with accepted as (
-    update core.crime_name_suggestions set is_accepted = true where published_name = any(%s)
-    returning published_name, category
-)
-insert into core.crime_category_names (published_name, category) select * from accepted
-on conflict (published_name) do nothing
-"""
 
 
 def names_to_ask(connection: psycopg.Connection, *, again: bool) -> list[str]:
@@ -94,5 +86,5 @@ def accept(connection: psycopg.Connection, names: Sequence[str] | None) -> list[
                 f"there is no pending suggestion for {name!r}: see `saferoute crime-names list`; "
                 "nothing was changed"
             )
-    connection.execute(_ACCEPT, [chosen])
+    connection.execute("select core.accept_crime_suggestions(%s)", [chosen])
     return chosen

@@ -8,15 +8,13 @@ from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _OLD_CITY = """
-select c.name,
-    not c.walkable_bounds && n.bounds as is_elsewhere,
-    st_distancesphere(st_centroid(c.walkable_bounds), st_centroid(n.bounds)) / 1000 as km,
+select c.name, n.is_elsewhere, n.distance_km as km,
     (select count(*) from core.road_edges as e where e.city_id = c.city_id) as edges,
     (
         select count(*) from core.crime_key as k
         where k.source in (select core.crime_sources(c.city_id))
     ) as crimes
-from core.cities as c, st_makeenvelope(%s, %s, %s, %s, 4326) as n (bounds)
+from core.cities as c, core.compare_city_map(c.city_id, st_makeenvelope(%s, %s, %s, %s, 4326)) as n
 where c.city_id = %s
 """
 
@@ -26,9 +24,8 @@ def check(
 ) -> tuple[dict[str, int], bool]:
     """Return counts of the rows that a new map would replace, and whether it is of another place.
 
-    `bounds` are the new map's west, south, east and north. The map is of another place if they do
-    not overlap the city's current bounds. In that case, raise OperatorError unless `may_move` is
-    true.
+    `bounds` are the new map's west, south, east and north. If it is of another place
+    (`core.compare_city_map`), raise OperatorError unless `may_move` is true.
     """
     [old] = maintenance.rows(connection, _OLD_CITY, [*bounds, city_id])
     if not old["is_elsewhere"]:
