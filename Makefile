@@ -121,7 +121,8 @@ docs: ## build the manual's site into build/manual, which the platform serves at
 
 # `make up` and the tests build the site only if a page has changed.
 $(SITE): requirements/docs.lock common/manual.py $(shell find docs/*) \
-		$(wildcard *.md */README.md bench/*/README.md bench/*/*.png web/manual/*.* web/manual/theme/*)
+		$(wildcard *.md */README.md sql/*/README.md bench/*/README.md bench/*/*.png) \
+		$(wildcard web/manual/*.* web/manual/theme/*)
 	@$(MAKE) -s docs
 
 $(DOCS)/.installed: requirements/docs.lock

@@ -1,7 +1,7 @@
 """The Starlette application: its routes, its middleware and its lifespan.
 
 To follow a call to its replica, read `Rpc.handle` in rpc/endpoint.py, `Dispatcher.call` in
-rpc/call.py, and `Servers.read` in database/servers.py.
+rpc/call.py, `Servers.read` in database/servers.py, and database/replica_routing.py.
 """
 
 import contextlib

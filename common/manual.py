@@ -23,7 +23,8 @@ _SOURCES = (
     *("docs/**/*.md", "docs/images/**/*.*", "docs/reference/*.json"),
     *("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"),
     *("deploy/README.md", "migrations/README.md", "requirements/README.md", "sql/README.md"),
-    *("tests/README.md", "bench/README.md", "bench/*/README.md", "bench/*/*.png"),
+    *("sql/partitions/README.md", "tests/README.md"),
+    *("bench/README.md", "bench/*/README.md", "bench/*/*.png"),
 )
 _MARKDOWN = MarkdownIt("commonmark").enable("table")
 

@@ -69,6 +69,7 @@ DRIFT = (
     "contract/clients/test_generated.py",
     "contract/test_description.py::test_the_committed_openapi_file_is_up_to_date",
     "contract/test_description.py::test_the_list_of_endpoints_is_up_to_date",
+    "integration/partitions/test_entry_page.py",
     "integration/people/test_addresses.py::test_the_numbering_plans_in_sql_match",
     "integration/project/test_reference.py",
     "integration/project/test_table_ends.py",

@@ -17,6 +17,7 @@ FOLDERS_WITH_README = ("bench", "deploy", "migrations", "requirements", "sql", "
 PAGES = [
     *sorted(REPOSITORY.glob("*.md")),
     *(REPOSITORY / name / "README.md" for name in FOLDERS_WITH_README),
+    REPOSITORY / "sql/partitions/README.md",
     *sorted(REPOSITORY.glob("bench/*/README.md")),
     *sorted(DOCS.rglob("*.md")),
 ]
