@@ -16,13 +16,14 @@ import psutil
 
 from bench.harness.processes import temporary_folder
 from bench.report import Result, write_result
+from ops.database.schema.older_programs import PREVIOUS_VERSION
+from tests.migration.releases import PREVIOUS
 from tests.support.postgres import RUN_FOLDER
 from tests.support.released_server import Server, serving
 from tests.support.threads import in_background
 from tests.support.upgrade_traffic import HERE, timed
 from tests.support.upgrading import Call, failed, summary
 
-RELEASES = {"1.2": "e823ca4", "1.3": "66827cb"}
 ROUNDS = 3
 PAUSE_S = 0.05
 SAMPLE_S = 0.01
@@ -115,15 +116,13 @@ def _results(version: str, rounds: list[Round]) -> list[Result]:
 def main() -> None:
     """Measure, and write the result unless this is only a part of it."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--once", choices=RELEASES, help="try one upgrade from this version")
+    parser.add_argument("--once", action="store_true", help="try one upgrade")
     once = parser.parse_args().once
-    results = []
     with temporary_folder() as folder:
         os.environ[RUN_FOLDER] = str(folder)
-        for version in [once] if once else RELEASES:
-            folders = (folder / f"{version}-{number}" for number in range(1 if once else ROUNDS))
-            results += _results(version, [_upgrade(RELEASES[version], each) for each in folders])
-    write_result(Path(__file__).parent, "An upgrade under calls", results, is_try=bool(once))
+        rounds = [_upgrade(PREVIOUS, folder / str(each)) for each in range(1 if once else ROUNDS)]
+    results = _results(PREVIOUS_VERSION, rounds)
+    write_result(Path(__file__).parent, "An upgrade under calls", results, is_try=once)
 
 
 if __name__ == "__main__":
