@@ -182,8 +182,10 @@ def begin(town: Town, evenings: Sequence[tuple[Walker, Opening]]) -> None:
     playing = [opening(walker) for walker, opening in evenings]
     for one in playing:
         next(one)
-    for seconds in (16, 6, 6, 17):
-        town.wait(seconds)
+    # The town's clock also runs by itself, so skip only what a slow machine has not used up.
+    start = town.now
+    for second in (16, 22, 28, 45):
+        town.wait(second - (town.now - start).total_seconds() // 1)
     for one in playing:
         next(one, None)
 
