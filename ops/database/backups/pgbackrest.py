@@ -231,12 +231,13 @@ class Repository:
     def backups(self) -> list[Backup]:
         """Return the completed backups, oldest first.
 
-        Those from before an upgrade of PostgreSQL are left out, because today's WAL does not
-        continue them.
+        Offline backups and those from before an upgrade of PostgreSQL are left out, because today's
+        WAL does not continue them.
         """
         known = self._information()
         newest = max((entry["id"] for entry in known.get("db", [])), default=None)
-        found = [_backup(e) for e in known.get("backup", []) if e["database"]["id"] == newest]
+        online = [entry for entry in known.get("backup", []) if entry["archive"]["start"]]
+        found = [_backup(entry) for entry in online if entry["database"]["id"] == newest]
         return sorted(found, key=lambda each: each.ended)
 
     def segments(self) -> list[Stored]:

@@ -122,6 +122,15 @@ def test_damage_inside_a_backup(archived, run) -> None:
     mend(archived, run, "red", "")
 
 
+def test_an_offline_backup_that_a_dba_has_made_does_not_count(archived, run) -> None:
+    before = archived.repository.backups()
+    archived.repository.run("backup", "--type=diff", "--no-online", "--force")
+    assert archived.repository.backups() == before
+    assert run("backup", "health").returncode == 0
+    assert run("backup").returncode == 0
+    assert (run("backup", "verify").returncode, verdict(archived)[0]) == (0, "green")
+
+
 def test_a_repository_that_cannot_be_read(archived, run) -> None:
     config = archived.repository.config
     text = config.read_text()
