@@ -20,7 +20,6 @@ from api.rpc.group_commit import GroupCommit
 from api.rpc.publications import Publications
 from api.rpc.route_engine import RouteEngine
 from api.shared.errors import RequestError
-from api.shared.redis_pipeline import RedisPipeline
 from api.streams.fan_out import FanOut
 from common.heartbeat import Heartbeat, this_program
 from common.redis.client import Redis
@@ -39,9 +38,8 @@ class Backend:
         self.tokens = Tokens(settings, self.signing, StoredKeys(self.servers))
         self.log = RequestLog()
         self._api_keys = ApiKeys(self.servers, self.catalogue)
-        self._pipeline = RedisPipeline(self.redis)
-        self.limits = Limits(self.redis, self._pipeline, self.catalogue)
-        self.publications = Publications(self.redis, self._pipeline)
+        self.limits = Limits(self.redis, self.catalogue)
+        self.publications = Publications(self.redis)
         self._group_commit = GroupCommit(self.servers, self.publications)
         self.overload = Overload(self.servers.read_delay_s)
         self.admission = Admission(
@@ -86,7 +84,6 @@ class Backend:
         # Close the publisher only after the components above, because they may publish live
         # messages until they have stopped.
         await self.publications.close()
-        await self._pipeline.close()
         await self.redis.aclose()
 
     def _functions_changed(self) -> None:

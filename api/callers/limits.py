@@ -32,7 +32,6 @@ from api.catalogue.cache import Catalogue
 from api.catalogue.policies import Policy
 from api.shared.caller import Caller
 from api.shared.errors import Headers, RequestError
-from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis, RedisGoneError
 from common.redis.patience import patiently
 from common.redis.scripts import SKIP_THE_DISK
@@ -64,12 +63,10 @@ class _Script:
         self._source = source
         self._digest = hashlib.sha1(source.encode(), usedforsecurity=False).hexdigest()
 
-    async def run(
-        self, redis: Redis, pipeline: RedisPipeline, keys: tuple[str, ...], *arguments: Any
-    ) -> Any:
+    async def run(self, redis: Redis, keys: tuple[str, ...], *arguments: Any) -> Any:
         call = (len(keys), *keys, *arguments)
         try:
-            return await pipeline.ask(keys[0], "EVALSHA", self._digest, *call)
+            return await redis.execute_command("EVALSHA", self._digest, *call)
         except NoScriptError:  # This node has not seen the script yet.
             return await redis.execute_command("EVAL", self._source, *call)
 
@@ -133,10 +130,9 @@ class LocalCounts(MemoryStorage):
 class Limits:
     """Applies the rate limits to requests."""
 
-    def __init__(self, redis: Redis, pipeline: RedisPipeline, catalogue: Catalogue) -> None:
+    def __init__(self, redis: Redis, catalogue: Catalogue) -> None:
         """Count calls in Redis, against the limits in the catalogue."""
         self._redis = redis
-        self._pipeline = pipeline
         self._catalogue = catalogue
         self._is_local = False
         # Use the synchronous store: the `limits` library's asynchronous one scans all keys at every
@@ -205,9 +201,9 @@ class Limits:
         tag = f"{{{policy.prefix}:{subject}}}"
         # Each count must live for two windows: first as the current count, then as the previous
         # one. Keep it 60 s longer, because the API processes' clocks may differ.
+        keys = (f"{tag}{index - 1:.0f}", f"{tag}{index:.0f}")
         is_admitted, last, current = await _COUNTER.run(
-            *(self._redis, self._pipeline, (f"{tag}{index - 1:.0f}", f"{tag}{index:.0f}")),
-            *(policy.amount, 1 - passed / window, 2 * window + 60, cost),
+            self._redis, keys, policy.amount, 1 - passed / window, 2 * window + 60, cost
         )
         left = window - passed
         counted = math.floor(last * left / window) + current
@@ -219,8 +215,7 @@ class Limits:
 
     async def _moving(self, policy: Policy, subject: str, cost: int) -> Standing:
         is_admitted, count, reset = await _MOVING.run(
-            *(self._redis, self._pipeline, (f"{policy.prefix}:{subject}",)),
-            *(policy.amount, policy.window_s, cost),
+            self._redis, (f"{policy.prefix}:{subject}",), policy.amount, policy.window_s, cost
         )
         return Standing(bool(is_admitted), max(policy.amount - count, 0), float(reset))
 

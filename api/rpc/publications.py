@@ -11,16 +11,12 @@ Requests therefore never wait for Redis. Messages that it does not accept are dr
 import asyncio
 import contextlib
 import hashlib
-from collections.abc import Awaitable
-from functools import partial
 from typing import Any
 
-import hiredis
 import orjson
 from redis.exceptions import NoScriptError, RedisError
 
 from api.shared.metrics import PUBLICATIONS
-from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis, RedisGoneError
 from common.redis.keys import last_key
 from common.redis.scripts import SKIP_THE_DISK
@@ -59,10 +55,8 @@ class Publications:
     one instance.
     """
 
-    def __init__(self, redis: Redis, pipeline: RedisPipeline) -> None:
+    def __init__(self, redis: Redis) -> None:
         self._redis = redis
-        self._pipeline = pipeline
-        self._in_flight = 0
         self._tasks: set[asyncio.Task[None]] = set()
 
     def publish_all(self, publications: str) -> None:
@@ -74,53 +68,31 @@ class Publications:
             name, payload = channel(topic), orjson.dumps(message)
             if message.get("type") == "position":
                 key = last_key(topic)
-                self._send(
-                    key, ("EVALSHA", _PUBLISH_POSITION_SHA, 2, key, name, message["seq"], payload)
-                )
+                self._send("EVALSHA", _PUBLISH_POSITION_SHA, 2, key, name, message["seq"], payload)
             elif message.get("type") == "erased":
-                self._send(last_key(topic), ("DEL", last_key(topic)))
+                self._send("DEL", last_key(topic))
             else:
-                self._send(name, ("SPUBLISH", name, payload))
+                self._send("SPUBLISH", name, payload)
 
     async def close(self) -> None:
-        """Wait for the pending publications that use the regular Redis client, not the pipeline."""
+        """Wait for the pending publications."""
         while self._tasks:
             await asyncio.wait(self._tasks)
 
-    def _send(self, key: str, command: tuple[Any, ...]) -> None:
-        if self._in_flight >= _MAX_IN_FLIGHT:
+    def _send(self, *command: Any) -> None:
+        if len(self._tasks) >= _MAX_IN_FLIGHT:
             _DROPPED.inc()
             return
-        self._in_flight += 1
-        answer = self._pipeline.send(key, command)
-        if answer is None:
-            self._start(self._redis.execute_command(*command), command)
-        else:
-            answer.add_done_callback(partial(self._on_reply, command))
-
-    def _on_reply(self, command: tuple[Any, ...], answer: "asyncio.Future[Any]") -> None:
-        if answer.exception() is not None:
-            self._in_flight -= 1
-            _DROPPED.inc()
-        elif isinstance(answer.result(), hiredis.ReplyError):
-            # Retry with the regular client, which can handle a moved key or an unloaded script.
-            self._start(self._redis.execute_command(*command), command)
-        else:
-            self._in_flight -= 1
-            _SENT.inc()
-
-    def _start(self, answer: Awaitable[Any], command: tuple[Any, ...]) -> None:
-        task = asyncio.get_running_loop().create_task(self._await_reply(answer, command))
+        task = asyncio.create_task(self._execute(command))
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
-    async def _await_reply(self, answer: Awaitable[Any], command: tuple[Any, ...]) -> None:
+    async def _execute(self, command: tuple[Any, ...]) -> None:
         outcome = _DROPPED
         with contextlib.suppress(RedisGoneError, RedisError):
             try:
-                await answer
+                await self._redis.execute_command(*command)
             except NoScriptError:  # A new node has not loaded the script yet.
                 await self._redis.execute_command("EVAL", _PUBLISH_POSITION, *command[2:])
             outcome = _SENT
-        self._in_flight -= 1
         outcome.inc()

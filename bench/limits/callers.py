@@ -15,7 +15,6 @@ import uvloop
 from prometheus_client import REGISTRY
 
 from api.shared.errors import RequestError
-from api.shared.redis_pipeline import RedisPipeline
 from bench.limits.cost import limits_of, person, row
 from common.redis.client import Redis
 from common.settings import settings
@@ -31,10 +30,8 @@ async def main(seconds: float) -> dict[str, Any]:
     """Make calls that are checked by each of the two rate-limiting algorithms, concurrently."""
     redis = Redis(settings())
     await redis.warm()
-    lines = RedisPipeline(redis)
     limits = limits_of(
         redis,
-        lines,
         [
             row(KINDS["moving window"], AMOUNT, WINDOW, is_hard=True),
             row(KINDS["counter"], AMOUNT, WINDOW, is_hard=False),
@@ -43,7 +40,6 @@ async def main(seconds: float) -> dict[str, Any]:
     print("ready", flush=True)
     begins = float(await asyncio.to_thread(sys.stdin.readline))
     found = await asyncio.gather(*(_call(limits, kind, begins, seconds) for kind in KINDS.values()))
-    await lines.close()
     await redis.aclose()
     return dict(zip(KINDS, found, strict=True))
 

@@ -20,7 +20,6 @@ from api.callers.limits import Limits
 from api.catalogue.cache import Catalogue, Contents
 from api.catalogue.policies import by_class
 from api.shared.caller import Caller
-from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis, RedisGoneError
 from common.settings import Settings
 from tests.support.redis_cluster import TestCluster
@@ -30,14 +29,14 @@ CALLS = 400  # calls per contender in each round
 CALLERS = 500
 
 
-def limits_of(redis: Redis, lines: RedisPipeline, rows: Sequence[dict[str, Any]]) -> Limits:
+def limits_of(redis: Redis, rows: Sequence[dict[str, Any]]) -> Limits:
     """Return the product's limiter, configured with these rows of `core.rate_limits`."""
     contents = Contents(
         statuses={"SR047": 503, "SR070": 429},
         meanings={"SR047": ("Not now.", None), "SR070": ("Too many requests.", None)},
         policies=by_class(rows),
     )
-    return Limits(redis, lines, cast(Catalogue, SimpleNamespace(contents=contents)))
+    return Limits(redis, cast(Catalogue, SimpleNamespace(contents=contents)))
 
 
 def row(kind: str, amount: int, window_s: int, *, is_hard: bool) -> dict[str, Any]:
@@ -72,9 +71,8 @@ async def measure(cluster: TestCluster, rounds: int, in_flight: int) -> dict[str
     redis = Redis(Settings(redis_hosts=hosts, redis_password=password))
     if not await redis.warm():
         raise SystemExit("bench: the Redis Cluster is not up")
-    lines = RedisPipeline(redis)
     rows = [row("reads", 10**6, 60, is_hard=False), row("codes", 1000, 60, is_hard=True)]
-    limits = limits_of(redis, lines, rows)
+    limits = limits_of(redis, rows)
     stock = SlidingWindowCounterRateLimiter(
         RedisClusterStorage(f"async+redis+cluster://:{password}@{hosts}", implementation="redispy")
     )
@@ -99,7 +97,6 @@ async def measure(cluster: TestCluster, rounds: int, in_flight: int) -> dict[str
             cost = await _undisturbed(redis, contenders[name], in_flight)
             if number:  # The first round is a warm-up.
                 found[name].append(cost)
-    await lines.close()
     await redis.aclose()
     return found
 

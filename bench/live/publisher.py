@@ -12,7 +12,6 @@ from datetime import UTC, datetime
 import uvloop
 
 from api.rpc.publications import Publications
-from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis
 from common.settings import settings
 
@@ -21,8 +20,7 @@ async def main() -> None:
     """Run each command from standard input."""
     redis = Redis(settings())
     assert await redis.warm()
-    lines = RedisPipeline(redis)
-    publications = Publications(redis, lines)
+    publications = Publications(redis)
     print("ready", flush=True)
     while line := await asyncio.to_thread(sys.stdin.readline):
         order = json.loads(line)

@@ -7,9 +7,9 @@ until it replies or is replaced. Detecting a hung master takes about 100 ms. Unt
 to it times out after 50 ms. Afterwards, such calls fail at once. Calls to other masters are
 unaffected.
 
-Every command has the timeout `BUDGET_S`, including scripts from `register_script`. Pipelines and
-pub/sub do not, so write multi-step operations as one Lua script whose keys share a hash tag.
-Requests that cannot do without Redis wait longer: see `common.redis.patience`.
+Every command has the timeout `BUDGET_S`, including scripts from `register_script`. Pub/sub does
+not, and `pipeline` is refused. Write multi-step operations as one Lua script whose keys share a
+hash tag. Requests that cannot do without Redis wait longer: see `common.redis.patience`.
 
 When `RedisGoneError` is raised:
 
@@ -22,7 +22,6 @@ import asyncio
 import contextlib
 import logging
 import time
-from collections import defaultdict
 from collections.abc import Awaitable
 from functools import partialmethod
 from typing import Any, NoReturn
@@ -41,13 +40,13 @@ from common.redis.nodes import (
     OnlyNode,
     TlsConnection,
     ask_for_shards,
-    ask_importing,
     close_idle,
     has_shard,
     keep_connections,
     redirect_target,
 )
 from common.redis.refusals import RefusingNodes
+from common.redis.sender import CONNECTIONS, Sender
 from common.security import tls
 from common.settings import Settings
 
@@ -60,10 +59,6 @@ _NODE_TIMEOUT_S = 0.25  # Seconds to wait for a node's reply to a topology query
 # The connection timeout with TLS, in seconds. It is longer than the one without TLS, because
 # handshakes that time out are retried, and the retries would overload a busy node.
 _TLS_TIMEOUT_S = 1.0
-_CONNECTIONS = 32
-"""The maximum number of concurrent commands from this process to one node. Further commands wait in
-a queue, and the wait counts towards their timeout.
-"""
 _WARM = 8
 
 _CLUSTER = "cluster"
@@ -93,7 +88,7 @@ class Redis(RedisCluster):
             require_full_coverage=False,
             dynamic_startup_nodes=False,
             reinitialize_steps=0,
-            max_connections=2 * _CONNECTIONS,
+            max_connections=2 * CONNECTIONS,
             retry=Retry(NoBackoff(), 0),
             # Disable redis-py's timeout, which creates an asyncio task for every command. We use
             # the cheaper `Deadline` instead.
@@ -114,9 +109,7 @@ class Redis(RedisCluster):
                 node.connection_class, node.connection_kwargs["tls"] = TlsConnection, self.tls
         if self.tls is not None:  # Nodes that are discovered later need TLS too.
             self.connection_kwargs |= {"connection_class": TlsConnection, "tls": self.tls}
-        self._semaphores: defaultdict[str, asyncio.Semaphore] = defaultdict(
-            lambda: asyncio.Semaphore(_CONNECTIONS)
-        )
+        self._sender = Sender()
         self._troubles: dict[str, str] = {}
         # Full and refusing masters are not in `troubles`, because other commands still work.
         self.full, self.refusing = FullNodes(), RefusingNodes()
@@ -241,37 +234,19 @@ class Redis(RedisCluster):
         node = nodes[0]
         self._refuse_if_gone(node)
         try:
-            return await self._within_budget(node, self._run_limited(node, args, options))
+            return await self._within_budget(node, self._sender.run(node, args, options, BUDGET_S))
         except exceptions.MovedError:  # The next clause would catch this subclass of AskError.
             raise
         except exceptions.AskError as ask:
             importer = redirect_target(self.nodes_manager, ask)
         self._refuse_if_gone(importer)
         try:
-            answer = self._run_limited(importer, args, options, is_asking=True)
+            answer = self._sender.run_alone(importer, args, options, is_asking=True)
             return await self._within_budget(importer, answer)
         except exceptions.MovedError:
             raise
         except exceptions.AskError as ask:
             raise RedisGoneError("the key is moving to another node") from ask
-
-    async def _run_limited(
-        self,
-        node: ClusterNode,
-        args: tuple[Any, ...],
-        options: dict[str, Any],
-        *,
-        is_asking: bool = False,
-    ) -> Any:
-        async with self._semaphores[node.name]:
-            # Check again, because the node may have failed while this command was queued.
-            self._refuse_if_gone(node)
-            if patience.extra_s():
-                # A stalled node would run the command later, although its request was refused.
-                await node.execute_command("PING")
-            if is_asking:
-                return await ask_importing(node, args, options)
-            return await node.execute_command(*args, **options)
 
     async def _within_budget(self, node: ClusterNode | None, answer: Awaitable[Any]) -> Any:
         try:

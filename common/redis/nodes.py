@@ -40,8 +40,8 @@ class OnlyNode(ClusterNode):
     """The node class for when only one Redis address is configured.
 
     That server may run without cluster mode. If so, this class presents it as a cluster of one
-    master that owns every slot. The client, `api.shared.redis_pipeline` and
-    `api.streams.subscriber` then need no separate code for standalone servers.
+    master that owns every slot. The client and `api.streams.subscriber` then need no separate code
+    for standalone servers.
     """
 
     is_standalone = False

@@ -15,7 +15,6 @@ import httpx
 import jwt
 import psycopg
 
-from api.shared import redis_pipeline
 from common.redis import client as redis
 from tests.support.forked import Forked, main_of
 from tests.support.logs import records
@@ -112,7 +111,7 @@ def serve(
 
 
 def _awaiting_redis(module: str) -> None:
-    redis.BUDGET_S = redis._NODE_TIMEOUT_S = redis._TLS_TIMEOUT_S = redis_pipeline.BUDGET_S = 5
+    redis.BUDGET_S = redis._NODE_TIMEOUT_S = redis._TLS_TIMEOUT_S = 5
     main_of(module)()
 
 

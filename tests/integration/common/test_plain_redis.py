@@ -1,4 +1,4 @@
-"""The Redis client, pipeline and subscriber on one server without cluster mode."""
+"""The Redis client and subscriber on one server without cluster mode."""
 
 import asyncio
 import os
@@ -12,7 +12,6 @@ from redis.asyncio.cluster import ClusterNode
 
 from api.endpoints.accounts.sessions import NotASessionError, Sessions
 from api.monitoring.sign_in import SignIn
-from api.shared.redis_pipeline import RedisPipeline
 from api.streams.subscriber import Subscriber
 from bench.sessions import fill
 from common.redis.client import Redis, RedisGoneError
@@ -28,11 +27,7 @@ from worker.jobs import masters
 @pytest.fixture(autouse=True)
 def unhurried(monkeypatch):
     """Raise the timeouts, since a busy machine may exceed them."""
-    for name in (
-        "common.redis.client.BUDGET_S",
-        "common.redis.client._NODE_TIMEOUT_S",
-        "api.shared.redis_pipeline.BUDGET_S",
-    ):
+    for name in ("common.redis.client.BUDGET_S", "common.redis.client._NODE_TIMEOUT_S"):
         monkeypatch.setattr(name, 5)
 
 
@@ -92,26 +87,23 @@ async def test_the_sessions_of_a_million_people_fit_the_redis_of_8_gb(tmp_path):
 
 
 async def assert_everything_works(client):
-    """Store a key, read it through the pipeline's own connection, and publish a message."""
+    """Store a key, read it, and publish a message."""
     await wait_until_up(client)
     await client.eval("return redis.call('SET', KEYS[1], 'yes')", 1, "key")
-    pipeline, messages, subscribed = RedisPipeline(client), asyncio.Queue(), asyncio.Event()
+    messages, subscribed = asyncio.Queue(), asyncio.Event()
     subscriber = Subscriber(
         client, lambda _, message: messages.put_nowait(message), lambda _: subscribed.set()
     )
     subscriber.open()
     try:
         async with asyncio.timeout(MAX_WAIT_S):
-            while (answer := pipeline.send("key", ("GET", "key"))) is None:
-                await asyncio.sleep(0.01)
-            assert await answer == b"yes"
+            assert await client.get("key") == b"yes"
             subscriber.listen(b"live:{a}")
             await subscribed.wait()
             await client.execute_command("SPUBLISH", "live:{a}", "moved")
             assert await messages.get() == b"moved"
     finally:
         await subscriber.close()
-        await pipeline.close()
 
 
 @pytest.mark.parametrize("options", [(), ("--rename-command", "CLUSTER", "")])
@@ -190,10 +182,9 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
     """With TLS, the handshakes of all processes would keep a slow Redis slow."""
     with plain_redis(tmp_path) as port, connect(port) as direct:
         async with client_at(port) as client:
-            pipeline, before = RedisPipeline(client), direct.info()
+            before = direct.info()
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.client.BUDGET_S", 0.05)
-                hurried.setattr("api.shared.redis_pipeline.BUDGET_S", 0.05)
                 with paused(before["process_id"]):
                     client.look_again()
                     async with asyncio.timeout(MAX_WAIT_S):
@@ -201,13 +192,28 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
                             await asyncio.sleep(0.01)
                     for _ in range(30):
                         with pytest.raises(RedisGoneError):
-                            await pipeline.ask("key", "GET", "key")
+                            await client.get("key")
                         await asyncio.sleep(0.01)
             await wait_until_up(client)
-            await pipeline.close()
             # Only the connection whose ping timed out is replaced.
             opened = "total_connections_received"
             assert direct.info()[opened] - before[opened] == 1
+
+
+async def test_a_burst_of_commands_opens_no_connection_and_each_gets_its_own_reply(tmp_path):
+    with plain_redis(tmp_path) as port, connect(port) as direct:
+        async with client_at(port) as client:
+            before = direct.info()["total_connections_received"]
+            await client.set("text", "a")
+            keys = ["text" if n == 7 else "count" for n in range(500)]
+            calls = [asyncio.create_task(client.incr(key)) for key in keys]
+            await asyncio.sleep(0)
+            calls[3].cancel()
+            replies = await asyncio.gather(*calls, return_exceptions=True)
+            assert "not an integer" in str(replies.pop(7))
+            assert isinstance(replies.pop(3), asyncio.CancelledError)
+            assert replies == list(range(1, 499))
+            assert direct.info()["total_connections_received"] == before
 
 
 async def test_the_rebalancing_job_does_not_report_a_slow_redis(tmp_path, monkeypatch, caplog):

@@ -9,7 +9,6 @@ import pytest
 from redis.crc import key_slot
 from redis.exceptions import ResponseError
 
-from api.shared.redis_pipeline import RedisPipeline
 from api.streams.subscriber import Subscriber
 from common.redis.client import BUDGET_S, Redis, RedisGoneError
 from ops.servers.redis_cluster import OPTIONS
@@ -298,22 +297,20 @@ async def test_nothing_that_was_published_is_missed_while_a_slot_is_moved(
     told: asyncio.Queue[bytes] = asyncio.Queue()
     heard: asyncio.Queue[bytes] = asyncio.Queue()
     subscriber = Subscriber(client, lambda _, message: told.put_nowait(message), heard.put_nowait)
-    lines = RedisPipeline(client)
     subscriber.open()
     subscriber.listen(b"{moved}:channel")
     async with asyncio.timeout(MAX_WAIT_S):
         try:
             await heard.get()
             migration.begin()
-            await lines.ask("{moved}:channel", "SPUBLISH", "{moved}:channel", "during")
+            await client.execute_command("SPUBLISH", "{moved}:channel", "during")
             assert await told.get() == b"during"
             migration.end()
             await heard.get()
-            await lines.ask("{moved}:channel", "SPUBLISH", "{moved}:channel", "after")
+            await client.execute_command("SPUBLISH", "{moved}:channel", "after")
             assert await told.get() == b"after"
         finally:
             await subscriber.close()
-            await lines.close()
 
 
 async def test_reconnecting_after_a_stall_does_not_fail_a_command_that_begins_meanwhile(

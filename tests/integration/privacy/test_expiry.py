@@ -13,7 +13,6 @@ import redis
 
 from api.endpoints.accounts import sessions
 from api.rpc import publications
-from api.shared.redis_pipeline import RedisPipeline
 from common.redis.keys import last_key, sessions_key
 from common.settings import Settings, settings
 from ops.deployment.checklist import configuration
@@ -124,7 +123,7 @@ async def test_positions_leave_redis_and_its_files_when_the_page_says(
     assert kept["backups"].days == Settings().backup_days + expiry.BACKUPS_OUTLAST
     topic, position = f"journey:{ANNA}", {"type": "position", "seq": 1, "lon": -77.031234}
     async with client_of(redis_cluster) as client:
-        publisher = publications.Publications(client, pipeline := RedisPipeline(client))
+        publisher = publications.Publications(client)
         publisher.publish_all(json.dumps([{"topic": topic, "message": position}]))
         master = redis_cluster.master_of(last_key(topic))
         with redis.Redis(port=master.port, password=redis_cluster.password) as node:
@@ -134,7 +133,6 @@ async def test_positions_leave_redis_and_its_files_when_the_page_says(
             wait_for(lambda: not node.info()["aof_rewrite_in_progress"], "the first rewrite")
             node.pexpire(last_key(topic), 0)
         await publisher.close()
-        await pipeline.close()
 
     def files() -> list[Path]:
         found = []
