@@ -15,8 +15,8 @@ from api.callers.tokens import ANONYMOUS, Tokens, invalid
 from api.catalogue.cache import Catalogue
 from api.shared.caller import Caller
 from api.shared.errors import Headers, RequestError
-from common.redis.client import Redis, RedisGoneError
-from common.redis.patience import patiently
+from common.redis.client import Redis, RedisUnavailableError
+from common.redis.timeouts import extended_timeout
 
 
 class Admission:
@@ -78,14 +78,14 @@ class Admission:
         if rule == "none" or caller.user_id is None:
             return caller
         found: dict[str, object] = {}
-        with patiently() if rule == "require" else contextlib.nullcontext():
+        with extended_timeout() if rule == "require" else contextlib.nullcontext():
             has_ended = await sessions.has_ended(self._redis, caller)
         if has_ended:
             found["has_session_ended"] = True
         elif has_ended is None and rule == "require":
             raise self._catalogue.contents.error("SR047")
         elif rule == "list":
-            with contextlib.suppress(RedisGoneError):
+            with contextlib.suppress(RedisUnavailableError):
                 found["own_sessions"] = await sessions.listed(self._redis, caller)
         if not found:
             return caller

@@ -127,11 +127,11 @@ class KeySet:
     def _age(self) -> float:
         return time.monotonic() - self._confirmed_at
 
-    async def _wait(self, patience: float | None) -> None:
+    async def _wait(self, timeout: float | None) -> None:
         if self._refreshing is not None:
             # Unlike a plain await, `wait` does not cancel the shared fetch if this request is
             # cancelled.
-            await asyncio.wait([self._refreshing], timeout=patience)
+            await asyncio.wait([self._refreshing], timeout=timeout)
 
     def _start_refresh(self) -> None:
         if self._refreshing is None and time.monotonic() - self._fetched_at > APART:

@@ -32,9 +32,9 @@ from api.catalogue.cache import Catalogue
 from api.catalogue.policies import Policy
 from api.shared.caller import Caller
 from api.shared.errors import Headers, RequestError
-from common.redis.client import Redis, RedisGoneError
-from common.redis.patience import patiently
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.scripts import SKIP_THE_DISK
+from common.redis.timeouts import extended_timeout
 
 logger = logging.getLogger("saferoute.api")
 
@@ -178,12 +178,12 @@ class Limits:
     ) -> Headers:
         try:
             count = self._moving if policy.is_hard else self._counter
-            with patiently() if endpoint_class in FAIL_CLOSED else nullcontext():
+            with extended_timeout() if endpoint_class in FAIL_CLOSED else nullcontext():
                 standing = await count(policy, subject, cost)
             is_local = False
             if self._is_local:
                 self._log_redis_up()
-        except RedisGoneError as error:
+        except RedisUnavailableError as error:
             self._log_redis_down(error)
             if endpoint_class in FAIL_CLOSED:
                 raise self._catalogue.contents.error("SR047") from None
@@ -231,7 +231,7 @@ class Limits:
         error.extra["retry-after"] = str(max(math.ceil(reset), 1))
         return error
 
-    def _log_redis_down(self, error: RedisGoneError) -> None:
+    def _log_redis_down(self, error: RedisUnavailableError) -> None:
         if not self._is_local:
             self._is_local = True
             logger.warning(

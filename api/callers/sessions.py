@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 
 from api.shared.caller import Caller
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.keys import sessions_key
 
 IDLE = 30 * 24 * 3600
@@ -25,12 +25,12 @@ async def has_ended(redis: Redis, caller: Caller) -> bool | None:
         return False
     try:
         return not await redis.hexists(sessions_key(caller.user_id), caller.session_id)
-    except RedisGoneError:
+    except RedisUnavailableError:
         return None
 
 
 async def listed(redis: Redis, caller: Caller) -> list[dict[str, Any]]:
-    """Return the caller's sessions, the most recently used first. Raises RedisGoneError."""
+    """Return the caller's sessions, the most recently used first. Raises RedisUnavailableError."""
     found: Any = await redis.hgetall(sessions_key(caller.user_id))
     states = [(session_id.decode(), orjson.loads(text)) for session_id, text in found.items()]
     return [

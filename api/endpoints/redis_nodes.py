@@ -11,7 +11,7 @@ from starlette.routing import Route
 
 from api.callers.admission import Admission
 from api.shared.errors import RequestError
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 
 
 def redis_nodes(admission: Admission, redis: Redis) -> Route:
@@ -32,7 +32,7 @@ async def _nodes(redis: Redis) -> list[dict[str, Any]]:
     """Return the cluster as one master sees it, or else the masters that this process knows."""
     masters = redis.get_primaries()
     for master in () if redis.is_standalone else masters:
-        with suppress(RedisGoneError, RedisError):
+        with suppress(RedisUnavailableError, RedisError):
             return _described(await redis.execute_command("CLUSTER NODES", target_nodes=master))
     return [{"address": each.name, "follows": None, "is_up": redis.is_up} for each in masters]
 

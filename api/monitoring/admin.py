@@ -77,7 +77,7 @@ class Admin:
             "draining": self._clients.is_draining,
             "servers": [asdict(report) for report in self._servers.reports()],
             "catalogue": {"age_s": age},
-            "redis": {"up": self._redis.is_up, "troubles": self._redis.troubles},
+            "redis": {"up": self._redis.is_up, "troubles": self._redis.problems},
             "route_engine": {"up": self._route_engine.is_up},
         }
         if self._sign_in is not None:

@@ -55,7 +55,7 @@ class States(Collector):
             "saferoute_redis_troubles",
             "Redis masters that are skipped after a failure, plus one if the cluster itself is "
             "failing.",
-            len(self._redis.troubles),
+            len(self._redis.problems),
         )
         read_at = self._catalogue.read_at
         yield GaugeMetricFamily(

@@ -17,7 +17,7 @@ import orjson
 from redis.exceptions import NoScriptError, RedisError
 
 from api.shared.metrics import PUBLICATIONS
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.keys import last_key
 from common.redis.scripts import SKIP_THE_DISK
 
@@ -89,7 +89,7 @@ class Publications:
 
     async def _execute(self, command: tuple[Any, ...]) -> None:
         outcome = _DROPPED
-        with contextlib.suppress(RedisGoneError, RedisError):
+        with contextlib.suppress(RedisUnavailableError, RedisError):
             try:
                 await self._redis.execute_command(*command)
             except NoScriptError:  # A new node has not loaded the script yet.

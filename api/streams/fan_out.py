@@ -19,7 +19,7 @@ from api.streams.hub import NOT_YET, Hub, Subscription, Topic, Watcher, topic_id
 from api.streams.leases import Leases
 from api.streams.ledger import Ledger
 from api.streams.subscriber import Subscriber
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.keys import last_key
 
 MAX_PER_USER = 10
@@ -209,7 +209,7 @@ class FanOut:
         while self._unread:
             topic = next(iter(self._unread))
             del self._unread[topic]
-            with contextlib.suppress(RedisGoneError):
+            with contextlib.suppress(RedisUnavailableError):
                 last: Any = await self._redis.get(last_key(topic.name))
                 if last is not None:
                     self.hub.moved(topic, orjson.loads(last), last)

@@ -91,7 +91,7 @@ class Subscriber:
         """Send SSUBSCRIBE to the channel's master, or connect to that master first."""
         node = self._redis.master(channel)
         if node is None:
-            self._redis.look_again()
+            self._redis.request_check()
             return
         reader = self._readers.get(node.name)
         if reader is None:
@@ -118,7 +118,7 @@ class Subscriber:
             if reader.is_closed or reader.is_silent():
                 reader.close()
                 del self._readers[name]
-                self._redis.look_again()
+                self._redis.request_check()
                 for channel, place in self._reader_of.items():
                     if place is reader:
                         self._reader_of[channel] = None
@@ -169,7 +169,7 @@ class Subscriber:
                 # The error is probably MOVED, which means that another node now has the channel.
                 # Refresh the cluster topology, so that the periodic check subscribes on the right
                 # node.
-                self._redis.look_again()
+                self._redis.request_check()
             return
         kind, channel, what = found if len(found) == 3 else (*found, None)
         if kind == b"smessage":
@@ -183,7 +183,7 @@ class Subscriber:
         elif kind == b"sunsubscribe":  # The slot has moved to another node.
             self._reader_of[channel] = None
             self._unconfirmed[channel] = 0.0
-            self._redis.look_again()
+            self._redis.request_check()
 
 
 class _Reader(asyncio.Protocol):

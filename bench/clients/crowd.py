@@ -16,7 +16,7 @@ from bench.harness.processes import allow_open_files
 from bench.harness.profile import local_profile
 from bench.report import Result, update_result
 from common.redis.client import Redis
-from common.redis.patience import patiently
+from common.redis.timeouts import extended_timeout
 from common.settings import Settings
 from tests.support.node import built_client
 
@@ -33,7 +33,7 @@ async def sign_up(values: Settings) -> list[dict[str, str]]:
     assert values.session_secret
     redis, signing, phones = Redis(values), Signing(values), []
     sessions = Sessions(redis, values.session_secret.get_secret_value().encode())
-    with psycopg.connect(values.admin_conninfo) as db, patiently():
+    with psycopg.connect(values.admin_conninfo) as db, extended_timeout():
         await redis.warm()
         for person in (str(uuid4()) for _ in range(PHONES)):
             db.execute(_ACCOUNT, [person, f"{person}@example.org"])

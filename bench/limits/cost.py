@@ -20,7 +20,7 @@ from api.callers.limits import Limits
 from api.catalogue.cache import Catalogue, Contents
 from api.catalogue.policies import by_class
 from api.shared.caller import Caller
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.settings import Settings
 from tests.support.redis_cluster import TestCluster
 
@@ -106,7 +106,7 @@ async def _undisturbed(
 ) -> Cost:
     """Measure a contender, and repeat if Redis timed out meanwhile, as it may on a busy machine."""
     while True:
-        with contextlib.suppress(RedisGoneError):
+        with contextlib.suppress(RedisUnavailableError):
             cost = await _cost(contender, in_flight)
             if redis.is_up:
                 return cost

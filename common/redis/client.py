@@ -9,9 +9,9 @@ unaffected.
 
 Every command has the timeout `BUDGET_S`, including scripts from `register_script`. Pub/sub does
 not, and `pipeline` is refused. Write multi-step operations as one Lua script whose keys share a
-hash tag. Requests that cannot do without Redis wait longer: see `common.redis.patience`.
+hash tag. Requests that cannot do without Redis wait longer: see `common.redis.timeouts`.
 
-When `RedisGoneError` is raised:
+When `RedisUnavailableError` is raised:
 
 - rate limits are counted within this process until Redis is back;
 - sign-in, refresh and the sending of codes fail closed, with 503;
@@ -32,7 +32,7 @@ from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
 from redis.typing import KeyT
 
-from common.redis import failures, patience
+from common.redis import failures, timeouts
 from common.redis.deadline import Deadline
 from common.redis.failures import CHECK_ERRORS, FAILURES, Backoff, describe, is_stale
 from common.redis.memory import FullNodes
@@ -66,7 +66,7 @@ _CLUSTER = "cluster"
 _log = logging.getLogger(__name__)
 
 
-class RedisGoneError(Exception):
+class RedisUnavailableError(Exception):
     """Redis is unavailable: slow, unreachable, failing over, full, refusing or undiscovered."""
 
 
@@ -110,8 +110,8 @@ class Redis(RedisCluster):
         if self.tls is not None:  # Nodes that are discovered later need TLS too.
             self.connection_kwargs |= {"connection_class": TlsConnection, "tls": self.tls}
         self._sender = Sender()
-        self._troubles: dict[str, str] = {}
-        # Full and refusing masters are not in `troubles`, because other commands still work.
+        self._problems: dict[str, str] = {}
+        # Full and refusing masters are not in `problems`, because other commands still work.
         self.full, self.refusing = FullNodes(), RefusingNodes()
         self._is_known = False
         self._needs_reconnect: set[str] = set()
@@ -121,11 +121,11 @@ class Redis(RedisCluster):
         self._watcher: asyncio.Task[None] | None = None
 
     @property
-    def troubles(self) -> dict[str, str]:
+    def problems(self) -> dict[str, str]:
         """A description of each current problem. The key is the name of an unavailable master, or
         `cluster` if the topology could not be read.
         """
-        return dict(self._troubles)
+        return dict(self._problems)
 
     @property
     def is_standalone(self) -> bool:
@@ -136,7 +136,7 @@ class Redis(RedisCluster):
     @property
     def is_up(self) -> bool:
         """Whether all masters were reachable at the last check."""
-        return self._is_known and not self._troubles
+        return self._is_known and not self._problems
 
     async def warm(self) -> bool:
         """Load the topology and open connections. Return whether all masters are up.
@@ -157,7 +157,7 @@ class Redis(RedisCluster):
         await self.nodes_manager.aclose()
         await self.nodes_manager.aclose("startup_nodes")
 
-    def look_again(self) -> None:
+    def request_check(self) -> None:
         """Make the background monitor check the cluster now. Call this after a failure on a Redis
         connection that this client does not manage.
         """
@@ -166,7 +166,7 @@ class Redis(RedisCluster):
     def master(self, key: str | bytes) -> ClusterNode | None:
         """Return the master node that holds `key`, or None if it is unknown or unavailable."""
         nodes = self.nodes_manager.slots_cache.get(self.keyslot(key))
-        return nodes[0] if nodes and nodes[0].name not in self._troubles else None
+        return nodes[0] if nodes and nodes[0].name not in self._problems else None
 
     async def initialize(self, *args: Any, **options: Any) -> "Redis":
         """Initialize the client, unless the topology is already known.
@@ -185,11 +185,13 @@ class Redis(RedisCluster):
     async def execute_command(self, *args: Any, **options: Any) -> Any:
         """Run a command on the master that holds its key.
 
-        Raises RedisGoneError if that master does not reply within `BUDGET_S`, or at once if it is
-        known to be down.
+        Raises RedisUnavailableError if that master does not reply within `BUDGET_S`, or at once
+        if it is known to be down.
         """
         if not self._is_known:
-            raise RedisGoneError(self._troubles.get(_CLUSTER, "the connection is not open yet"))
+            raise RedisUnavailableError(
+                self._problems.get(_CLUSTER, "the connection is not open yet")
+            )
         if "target_nodes" in options or args[0] in self.command_flags:
             return await self._within_budget(None, super().execute_command(*args, **options))
         slot = await self._slot_of(args)
@@ -202,7 +204,7 @@ class Redis(RedisCluster):
         try:
             return await self._ask(slot, args, options)
         except exceptions.MovedError as moved:
-            raise RedisGoneError("a failover is in progress") from moved
+            raise RedisUnavailableError("a failover is in progress") from moved
 
     async def _run_by_slot(self, command: str, *keys: KeyT) -> int:
         """Run a command of several keys once for each hash slot, and add up the replies.
@@ -230,53 +232,53 @@ class Redis(RedisCluster):
         nodes = self.nodes_manager.slots_cache.get(slot)
         if not nodes:
             self._check_requested.set()
-            raise RedisGoneError("no node of the cluster serves this key")
+            raise RedisUnavailableError("no node of the cluster serves this key")
         node = nodes[0]
-        self._refuse_if_gone(node)
+        self._refuse_if_unavailable(node)
         try:
             return await self._within_budget(node, self._sender.run(node, args, options, BUDGET_S))
         except exceptions.MovedError:  # The next clause would catch this subclass of AskError.
             raise
         except exceptions.AskError as ask:
             importer = redirect_target(self.nodes_manager, ask)
-        self._refuse_if_gone(importer)
+        self._refuse_if_unavailable(importer)
         try:
             answer = self._sender.run_alone(importer, args, options, is_asking=True)
             return await self._within_budget(importer, answer)
         except exceptions.MovedError:
             raise
         except exceptions.AskError as ask:
-            raise RedisGoneError("the key is moving to another node") from ask
+            raise RedisUnavailableError("the key is moving to another node") from ask
 
     async def _within_budget(self, node: ClusterNode | None, answer: Awaitable[Any]) -> Any:
         try:
-            with Deadline(BUDGET_S + patience.extra_s()):
+            with Deadline(BUDGET_S + timeouts.extra_s()):
                 return await answer
         except exceptions.AskError:
             raise
         except FAILURES as error:
-            if isinstance(error, exceptions.ResponseError) and not failures.means_gone(error):
+            if isinstance(error, exceptions.ResponseError) and not failures.is_unavailable(error):
                 raise
             if failures.is_forbidden(error):
                 self.refusing.suspect()
             if node is not None and is_stale(error):
                 self._needs_reconnect.add(node.name)
             self._check_requested.set()
-            raise RedisGoneError(describe(error)) from error
+            raise RedisUnavailableError(describe(error)) from error
 
-    def _refuse_if_gone(self, node: ClusterNode) -> None:
-        if self._troubles and node.name in self._troubles and not patience.extra_s():
-            raise RedisGoneError(self._troubles[node.name])
+    def _refuse_if_unavailable(self, node: ClusterNode) -> None:
+        if self._problems and node.name in self._problems and not timeouts.extra_s():
+            raise RedisUnavailableError(self._problems[node.name])
 
-    def _record_trouble(self, name: str, reason: str) -> None:
-        if self._troubles.get(name) != reason:
+    def _record_problem(self, name: str, reason: str) -> None:
+        if self._problems.get(name) != reason:
             _log.warning(
                 "[redis.unavailable] Redis (%s) is unavailable: %s. Will retry.", name, reason
             )
-        self._troubles[name] = reason
+        self._problems[name] = reason
 
-    def _clear_trouble(self, name: str) -> None:
-        if self._troubles.pop(name, None) is not None:
+    def _clear_problem(self, name: str) -> None:
+        if self._problems.pop(name, None) is not None:
             _log.info("[redis.recovered] Redis (%s) is available again.", name)
 
     async def _watch(self) -> None:
@@ -284,7 +286,7 @@ class Redis(RedisCluster):
         backoff = Backoff()
         while True:
             with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(_REPAIR_S if self._troubles else _CHECK_INTERVAL_S):
+                async with asyncio.timeout(_REPAIR_S if self._problems else _CHECK_INTERVAL_S):
                     await self._check_requested.wait()
             self._check_requested.clear()
             try:
@@ -292,7 +294,7 @@ class Redis(RedisCluster):
             # Log the error and keep running, because only this loop reconnects after a failure.
             except Exception:
                 _log.exception("[redis.check_failed] Could not check Redis's nodes. Will retry.")
-            extra_s = backoff.pause_s(time.monotonic()) if self.tls and self._troubles else 0
+            extra_s = backoff.pause_s(time.monotonic()) if self.tls and self._problems else 0
             await asyncio.sleep(_PAUSE_S + extra_s)
 
     async def _check_cluster(self) -> None:
@@ -300,13 +302,13 @@ class Redis(RedisCluster):
         try:
             await self._refresh_topology()
         except CHECK_ERRORS as error:
-            self._record_trouble(_CLUSTER, describe(error.__cause__ or error))
+            self._record_problem(_CLUSTER, describe(error.__cause__ or error))
         else:
-            self._clear_trouble(_CLUSTER)
+            self._clear_problem(_CLUSTER)
         masters = self.get_primaries()
-        for name in self._troubles.keys() - {_CLUSTER, *(node.name for node in masters)}:
+        for name in self._problems.keys() - {_CLUSTER, *(node.name for node in masters)}:
             # This node is no longer a master, so its problem no longer matters.
-            self._clear_trouble(name)
+            self._clear_problem(name)
         self.full.keep_only([node.name for node in masters])
         self.refusing.keep_only([node.name for node in masters])
         await asyncio.gather(*(self._probe(node) for node in masters))
@@ -318,7 +320,7 @@ class Redis(RedisCluster):
         We avoid needless reloads, because redis-py reconnects to the nodes during a reload.
         """
         nodes = self.nodes_manager.startup_nodes.values()
-        shards = await ask_for_shards(sorted(nodes, key=lambda node: node.name in self._troubles))
+        shards = await ask_for_shards(sorted(nodes, key=lambda node: node.name in self._problems))
         if self._is_known and all(has_shard(self.nodes_manager, *shard) for shard in shards):
             return
         async with asyncio.timeout(8 * _NODE_TIMEOUT_S):
@@ -335,21 +337,21 @@ class Redis(RedisCluster):
         If the master has failed before, or this is the first check, fill its pool first.
         """
         try:
-            if node.name in {*self._troubles, *self._needs_reconnect} or not self._is_known:
+            if node.name in {*self._problems, *self._needs_reconnect} or not self._is_known:
                 await self._fill_pool(node)
             if not self.commands_parser.commands:
                 # redis-py asks only one master for the table of commands, and that one may be down.
                 async with asyncio.timeout(8 * _NODE_TIMEOUT_S):
                     await self.commands_parser.initialize(node)
                 self.set_default_node(node)
-            with Deadline(BUDGET_S + patience.extra_s()):
+            with Deadline(BUDGET_S + timeouts.extra_s()):
                 await node.execute_command("PING")
         except CHECK_ERRORS as error:
             if is_stale(error):
                 self._needs_reconnect.add(node.name)
-            self._record_trouble(node.name, describe(error))
+            self._record_problem(node.name, describe(error))
             return
-        self._clear_trouble(node.name)
+        self._clear_problem(node.name)
         # Ignore a failure, because a hosted Redis may refuse INFO.
         with contextlib.suppress(*CHECK_ERRORS), Deadline(BUDGET_S):
             self.full.record(node.name, await node.execute_command("INFO", "memory"))
@@ -364,7 +366,7 @@ class Redis(RedisCluster):
         """
         if node.name in self._needs_reconnect:
             await close_idle(node)
-        async with asyncio.timeout(self.connect_timeout + patience.extra_s()):
+        async with asyncio.timeout(self.connect_timeout + timeouts.extra_s()):
             # Ping once first, so that a dead node costs only one attempt. Without a reply, the
             # other connections count as stale.
             self._needs_reconnect.add(node.name)

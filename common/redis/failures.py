@@ -47,7 +47,7 @@ def is_forbidden(error: BaseException) -> bool:
     return isinstance(error, exceptions.NoPermissionError) or bool(_FORBIDDEN.search(str(error)))
 
 
-def means_gone(error: exceptions.ResponseError) -> bool:
+def is_unavailable(error: exceptions.ResponseError) -> bool:
     """Return whether the error means that the node is unavailable, not that the command is bad."""
     return _is_outage(error) or is_forbidden(error)
 

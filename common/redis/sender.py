@@ -10,7 +10,7 @@ from typing import Any
 
 from redis.asyncio.cluster import ClusterNode, PipelineCommand
 
-from common.redis import patience
+from common.redis import timeouts
 from common.redis.deadline import Deadline
 from common.redis.nodes import ask_importing
 
@@ -39,7 +39,7 @@ class Sender:
 
         A command is not sent if its caller has been cancelled by then.
         """
-        if patience.extra_s():
+        if timeouts.extra_s():
             return await self.run_alone(node, args, options)
         if id(node) not in self._queues:
             self._queues[id(node)] = {}, asyncio.create_task(self._send_all(node, timeout_s))
@@ -58,7 +58,7 @@ class Sender:
     ) -> Any:
         """Run a command on its own connection. `is_asking` follows an ASK redirect."""
         async with self._semaphores[node.name]:
-            if patience.extra_s():
+            if timeouts.extra_s():
                 # A stalled node would run the command later, although its request was refused.
                 await node.execute_command("PING")
             if is_asking:

@@ -13,7 +13,7 @@ import psycopg
 import typer
 from psycopg.rows import dict_row
 
-from common.redis.client import RedisGoneError
+from common.redis.client import RedisUnavailableError
 from ops.database.backups import beside
 from ops.database.partitions import adoption
 from ops.people import deletions, erasure, sessions
@@ -84,7 +84,7 @@ def sign_out(user: User) -> None:
     user_id = _known_user_id(user)
     try:
         ended = sessions.end_all(user_id)
-    except RedisGoneError as error:
+    except RedisUnavailableError as error:
         raise OperatorError(
             f"cannot end the person's sessions, because Redis failed: {error}. Check "
             "`saferoute status`, then run the command again"

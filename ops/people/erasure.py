@@ -12,7 +12,7 @@ import psycopg
 from psycopg import sql
 from psycopg.types.json import Jsonb
 
-from common.redis.client import RedisGoneError
+from common.redis.client import RedisUnavailableError
 from ops.database.partitions import archive, repartition
 from ops.people import archives as person_archives
 from ops.people import proof, sessions
@@ -214,7 +214,7 @@ def _remove_leftovers(connection: psycopg.Connection, user_ids: list[UUID]) -> b
 def _clear_redis(user_id: UUID, journey_ids: list[UUID]) -> None:
     try:
         sessions.end_all(user_id, journey_ids)
-    except RedisGoneError as error:
+    except RedisUnavailableError as error:
         raise UnverifiedError(
             "the person is erased from the database, but their sessions remain, because Redis "
             f"failed: {error}. Check `saferoute status`, then run the command again"

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from tenacity import AsyncRetrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.keys import last_key, sessions_key
 from common.settings import settings
 
@@ -20,7 +20,7 @@ a busy machine.
 def end_all(user_id: UUID, journey_ids: Sequence[UUID] = ()) -> int:
     """End a person's sessions, and delete these walks' positions. Return the number of sessions.
 
-    Raises RedisGoneError.
+    Raises RedisUnavailableError.
     """
     return asyncio.run(_end_all(user_id, journey_ids))
 
@@ -31,7 +31,7 @@ async def _end_all(user_id: UUID, journey_ids: Sequence[UUID]) -> int:
     try:
         await redis.warm()
         async for attempt in AsyncRetrying(
-            retry=retry_if_exception_type(RedisGoneError),
+            retry=retry_if_exception_type(RedisUnavailableError),
             stop=stop_after_delay(_MAX_WAIT_S),
             wait=wait_fixed(0.1),
             reraise=True,

@@ -37,7 +37,7 @@ OPTIONS = {
     # it could fill Redis, and nobody could sign in.
     "client-output-buffer-limit": "pubsub 1mb 0 0",
     # Never evict: losing a session signs somebody out, and losing a counter resets a rate limit. A
-    # full node rejects writes, which callers see as RedisGoneError.
+    # full node rejects writes, which callers see as RedisUnavailableError.
     "maxmemory-policy": "noeviction",
     # Use the append-only file, so that sessions survive a reboot. At most one second is lost.
     "appendonly": "yes",

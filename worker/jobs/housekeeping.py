@@ -4,7 +4,7 @@ import asyncio
 import logging
 import time
 
-from common.redis.client import RedisGoneError
+from common.redis.client import RedisUnavailableError
 from common.settings import settings
 from worker.app import app
 from worker.jobs import masters, redis_files
@@ -54,7 +54,7 @@ def spread_masters() -> None:
     """Rebalance the masters of Redis Cluster after a host has come back."""
     try:
         moved = asyncio.run(masters.spread(settings()))
-    except RedisGoneError as error:
+    except RedisUnavailableError as error:
         _LOG.warning("[redis.rebalance_failed] Could not rebalance Redis (%s). Will retry.", error)
     else:
         if moved:

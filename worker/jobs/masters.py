@@ -10,18 +10,19 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.redis.client import Redis
-from common.redis.patience import patiently
+from common.redis.timeouts import extended_timeout
 from common.settings import Settings
 
 
 async def spread(settings: Settings) -> str | None:
     """Promote one replica if the masters are unevenly spread, and return its address.
 
-    No writes are lost, because the master waits for the replica to catch up. Raises RedisGoneError.
+    No writes are lost, because the master waits for the replica to catch up.
+    Raises RedisUnavailableError.
     """
     redis = Redis(settings)
     try:
-        with patiently():
+        with extended_timeout():
             await redis.warm()
             if redis.is_standalone:
                 return None

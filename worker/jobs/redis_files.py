@@ -12,9 +12,9 @@ from typing import Any
 from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.failures import describe
-from common.redis.patience import patiently
+from common.redis.timeouts import extended_timeout
 from common.settings import Settings
 from common.settings.addresses import host_and_port
 
@@ -30,7 +30,7 @@ async def _rewrite_all(settings: Settings) -> list[str]:
     redis = Redis(settings)
     problems = []
     try:
-        with patiently():
+        with extended_timeout():
             await redis.warm()
             addresses = await _addresses(redis, settings)
         for host, port in addresses:
@@ -50,7 +50,7 @@ async def _rewrite_all(settings: Settings) -> list[str]:
 async def _addresses(redis: Redis, settings: Settings) -> set[tuple[str, int]]:
     found = set(settings.redis_nodes)
     # The client's own map of slots omits replicas that have had no writes lately.
-    with suppress(RedisGoneError, RedisError):
+    with suppress(RedisUnavailableError, RedisError):
         if not redis.is_standalone:
             found = {host_and_port(address) for address in await redis.cluster_nodes()}
     return found

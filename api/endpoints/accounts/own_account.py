@@ -13,7 +13,7 @@ from starlette.routing import BaseRoute, Route
 
 from api.endpoints.accounts.routes import REMOVE_DEVICES, AuthRoutes, json_response
 from api.shared.errors import RequestError
-from common.redis.client import RedisGoneError
+from common.redis.client import RedisUnavailableError
 
 _DELETION_S = 1.0
 """The response to an account deletion is delayed by at least this many seconds, so that its timing
@@ -73,7 +73,7 @@ class AccountRoutes(AuthRoutes):
         # Errors in the next two steps, which end the sessions and delete the user's data, are
         # ignored. The account itself is already deleted, so its sessions cannot be refreshed, and
         # the workers and the daily maintenance finish the clean-up.
-        with contextlib.suppress(RequestError, RedisGoneError):
+        with contextlib.suppress(RequestError, RedisUnavailableError):
             await self._sessions().end_all(user_id)
         with contextlib.suppress(RequestError, asyncpg.PostgresError):
             await self._sql(request, "select auth.empty_account($1)", user_id)

@@ -23,8 +23,8 @@ from api.endpoints.accounts.sessions import NotASessionError, Sessions
 from api.rpc.publications import Publications
 from api.shared.caller import Caller
 from api.shared.errors import RequestError
-from common.redis.client import Redis, RedisGoneError
-from common.redis.patience import patiently
+from common.redis.client import Redis, RedisUnavailableError
+from common.redis.timeouts import extended_timeout
 from common.security.signing_keys import TOKEN_LIFETIME
 from common.settings import Settings
 
@@ -79,13 +79,13 @@ class AuthRoutes:
         @wraps(handler)
         async def answer(request: Request) -> Response:
             try:
-                with patiently():
+                with extended_timeout():
                     response = await handler(request)
                 response.raw_headers.extend(getattr(request.state, "limits", ()))
                 return response
             except NotASessionError:
                 raise self._refusal("SR041") from None
-            except (RedisGoneError, TooManyHashesError):
+            except (RedisUnavailableError, TooManyHashesError):
                 raise self._refusal("SR047") from None
 
         return answer

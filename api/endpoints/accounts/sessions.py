@@ -31,7 +31,7 @@ from typing import Any
 from tenacity import retry, retry_if_exception_type, stop_after_delay, wait_fixed
 
 from api.callers.sessions import IDLE, LIFETIME
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.redis.keys import sessions_key
 
 SAME_TOKEN_WITHIN = 10
@@ -131,7 +131,7 @@ class RefreshToken:
 
 
 class Sessions:
-    """Begins, renews and ends sessions. Every method can raise RedisGoneError."""
+    """Begins, renews and ends sessions. Every method can raise RedisUnavailableError."""
 
     def __init__(self, redis: Redis, secret: bytes) -> None:
         """Derive two HMAC keys from `secret`: the first signs refresh tokens, and the second
@@ -176,7 +176,7 @@ class Sessions:
 
     # A rotation is safe to repeat, so a lost connection need not fail the refresh.
     @retry(
-        retry=retry_if_exception_type(RedisGoneError),
+        retry=retry_if_exception_type(RedisUnavailableError),
         stop=stop_after_delay(1),
         wait=wait_fixed(0.1),
         reraise=True,

@@ -101,8 +101,8 @@ async def test_nodes_with_a_certificate_from_an_untrusted_authority_are_not_used
     )
     try:
         assert not await found.warm()
-        (trouble,) = found.troubles.values()
-        assert trouble.startswith("the server's TLS certificate was rejected: ")
+        (problem,) = found.problems.values()
+        assert problem.startswith("the server's TLS certificate was rejected: ")
     finally:
         await found.aclose()
 

@@ -14,8 +14,8 @@ from api.endpoints.accounts.sessions import NotASessionError, Sessions
 from api.monitoring.sign_in import SignIn
 from api.streams.subscriber import Subscriber
 from bench.sessions import fill
-from common.redis.client import Redis, RedisGoneError
-from common.redis.patience import patiently
+from common.redis.client import Redis, RedisUnavailableError
+from common.redis.timeouts import extended_timeout
 from common.settings import Settings
 from tests.support.plain_redis import PASSWORD, connect, plain_redis
 from tests.support.ports import free_port
@@ -66,7 +66,7 @@ async def test_a_full_redis_is_named_in_the_log_and_as_an_obstacle_to_signing_in
             async def obstacles_once(*, is_full):
                 async with asyncio.timeout(MAX_WAIT_S):
                     while bool(sign_in.obstacles()) != is_full:
-                        client.look_again()
+                        client.request_check()
                         await asyncio.sleep(0.02)
                 return sign_in.obstacles()
 
@@ -127,7 +127,7 @@ async def test_the_client_connects_after_a_late_start_and_after_a_restart(tmp_pa
     port = free_port()
     async with client_at(port) as client:
         for _ in range(2):
-            with pytest.raises(RedisGoneError):
+            with pytest.raises(RedisUnavailableError):
                 await client.get("key")
             async with asyncio.timeout(MAX_WAIT_S):
                 while client.is_up:
@@ -141,7 +141,7 @@ async def test_two_servers_without_cluster_mode_are_not_used(tmp_path):
     with plain_redis(tmp_path) as first, plain_redis(tmp_path) as second:
         async with client_at(first, second) as client:
             assert not client.is_up
-            assert "cluster support disabled" in client.troubles["cluster"]
+            assert "cluster support disabled" in client.problems["cluster"]
 
 
 async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp_path, monkeypatch):
@@ -152,7 +152,7 @@ async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp
             _, first = await sessions.begin(str(uuid4()), "phone")
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.client.BUDGET_S", 0.05)
-                with paused(pid), pytest.raises(RedisGoneError):
+                with paused(pid), pytest.raises(RedisUnavailableError):
                     await sessions.refresh(first)
             await wait_until_up(client)
             _, second = await sessions.refresh(first)
@@ -169,10 +169,10 @@ async def test_attempts_that_are_refused_during_a_long_stall_are_not_counted(tmp
             pid = direct.info()["process_id"]
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.client.BUDGET_S", 0.05)
-                hurried.setattr("common.redis.patience._PATIENCE_S", 0.05)
+                hurried.setattr("common.redis.timeouts._EXTENSION_S", 0.05)
                 with paused(pid):
                     for _ in range(3):
-                        with pytest.raises(RedisGoneError), patiently():
+                        with pytest.raises(RedisUnavailableError), extended_timeout():
                             await client.incr("attempts")
             await wait_until_up(client)
             assert await client.incr("attempts") == 1
@@ -186,12 +186,12 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.client.BUDGET_S", 0.05)
                 with paused(before["process_id"]):
-                    client.look_again()
+                    client.request_check()
                     async with asyncio.timeout(MAX_WAIT_S):
                         while client.is_up:
                             await asyncio.sleep(0.01)
                     for _ in range(30):
-                        with pytest.raises(RedisGoneError):
+                        with pytest.raises(RedisUnavailableError):
                             await client.get("key")
                         await asyncio.sleep(0.01)
             await wait_until_up(client)

@@ -10,7 +10,7 @@ from redis.crc import key_slot
 from redis.exceptions import ResponseError
 
 from api.streams.subscriber import Subscriber
-from common.redis.client import BUDGET_S, Redis, RedisGoneError
+from common.redis.client import BUDGET_S, Redis, RedisUnavailableError
 from ops.servers.redis_cluster import OPTIONS
 from tests.support.migration import Migration, growing
 from tests.support.redis_cluster import TestCluster, client_of, start_cluster, wait_until_up
@@ -57,7 +57,7 @@ async def wait_until_asked(client: Redis, key: str) -> None:
         while True:
             try:
                 await client.get(key)
-            except RedisGoneError:
+            except RedisUnavailableError:
                 await asyncio.sleep(0.01)
             else:
                 return
@@ -108,7 +108,7 @@ async def test_calls_recover_after_a_master_is_killed(
             try:
                 await client.incr(key)
                 answered_meanwhile[key] += lost in refused
-            except RedisGoneError:
+            except RedisUnavailableError:
                 refused[key] += 1
             slowest = max(slowest, clock() - begun)
             await asyncio.sleep(0.001)
@@ -147,15 +147,15 @@ async def test_a_hanging_master_delays_only_the_first_callers(
     clock = asyncio.get_running_loop().time
     with redis_cluster.stopped(redis_cluster.master_of("key")):
         async with lateness() as late:
-            while not client.troubles:
+            while not client.problems:
                 begun = clock()
-                with pytest.raises(RedisGoneError, match="in time"):
+                with pytest.raises(RedisUnavailableError, match="in time"):
                     await client.get("key")
                 assert clock() - begun < LONGEST_S + 2 * max(late)
-        assert list(client.troubles.values()) == ["the server did not respond in time"]
+        assert list(client.problems.values()) == ["the server did not respond in time"]
         begun = clock()
         for _ in range(100):
-            with pytest.raises(RedisGoneError):
+            with pytest.raises(RedisUnavailableError):
                 await client.get("key")
         assert clock() - begun < 100 * BUDGET_S / 2
     await wait_until_up(client)
@@ -171,7 +171,7 @@ async def test_calls_fail_fast_without_redis_and_recover_when_it_starts(
         redis_cluster.kill(node)
     async with client_of(redis_cluster) as client:
         assert not client.is_up
-        with pytest.raises(RedisGoneError, match="refused"):
+        with pytest.raises(RedisUnavailableError, match="refused"):
             await client.get("key")
         await asyncio.to_thread(redis_cluster.heal)
         await wait_until_up(client)
@@ -192,7 +192,7 @@ async def test_the_other_shards_serve_their_keys_if_a_whole_shard_is_lost(cluste
             eventually(lambda: int(direct.cluster("info")["cluster_slots_fail"]) > 0)
         async with client_of(cluster) as client:
             await wait_until_asked(client, kept)
-            with pytest.raises(RedisGoneError):
+            with pytest.raises(RedisUnavailableError):
                 await client.get(lost)
     finally:
         for node in cluster.nodes:
@@ -215,10 +215,10 @@ async def test_a_refused_password_is_reported_as_the_cause(
     redis_cluster: TestCluster, caplog: pytest.LogCaptureFixture, password: str | None
 ) -> None:
     async with client_of(redis_cluster, redis_password=password) as client:
-        assert "SAFEROUTE_REDIS_PASSWORD" in client.troubles["cluster"]
+        assert "SAFEROUTE_REDIS_PASSWORD" in client.problems["cluster"]
         assert "SAFEROUTE_REDIS_PASSWORD" in caplog.text
         assert redis_cluster.password not in caplog.text
-        with pytest.raises(RedisGoneError, match="password"):
+        with pytest.raises(RedisUnavailableError, match="password"):
             await client.get("key")
 
 
@@ -231,7 +231,7 @@ async def test_a_full_redis_rejects_writes_and_evicts_nothing(
     with node.connect(redis_cluster.password) as direct:
         direct.config_set("maxmemory", 1)
         try:
-            with pytest.raises(RedisGoneError, match="full"):
+            with pytest.raises(RedisUnavailableError, match="full"):
                 await client.set("{full}:more", "session")
             assert await client.get("{full}") == b"session"
             assert client.is_up

@@ -7,7 +7,7 @@ import pytest
 from limits.aio.storage.redis.bridge import RedisBridge
 
 from common.redis import refusals
-from common.redis.client import Redis, RedisGoneError
+from common.redis.client import Redis, RedisUnavailableError
 from common.settings import Settings
 from common.system.paths import REPOSITORY
 from ops.deployment.install import checks
@@ -76,7 +76,7 @@ async def test_a_refusal_is_an_outage_until_the_command_is_allowed(tmp_path, mon
     async def until(*, is_refusing):
         async with asyncio.timeout(MAX_WAIT_S):
             while bool(client.refusing.sentences) != is_refusing:
-                client.look_again()
+                client.request_check()
                 await asyncio.sleep(0.02)
 
     with plain_redis(tmp_path, "--rename-command", "APPEND", "") as port, connect(port) as direct:
@@ -86,7 +86,7 @@ async def test_a_refusal_is_an_outage_until_the_command_is_allowed(tmp_path, mon
             allow(direct, "-time")
             # Redis words these differently: an ACL, a removed command, and one not for scripts.
             for command in ("TIME", "APPEND", "SAVE"):
-                with pytest.raises(RedisGoneError, match="refuses a command"):
+                with pytest.raises(RedisUnavailableError, match="refuses a command"):
                     await client.eval(f"return redis.call('{command}')", 1, "key")
             await until(is_refusing=True)
             assert caplog.text.count("refuses TIME in scripts") == 1

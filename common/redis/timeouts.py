@@ -8,14 +8,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-_PATIENCE_S = 1.0
+_EXTENSION_S = 1.0
 _extra_s = ContextVar("redis_extra_s", default=0.0)
 
 
 @contextmanager
-def patiently() -> Iterator[None]:
+def extended_timeout() -> Iterator[None]:
     """Give each command in the block a second more, and let it wait for a node that seems hung."""
-    token = _extra_s.set(_PATIENCE_S)
+    token = _extra_s.set(_EXTENSION_S)
     try:
         yield
     finally:
