@@ -31,7 +31,7 @@ LAYERS = {
     "api": "shared schemas database catalogue http callers rpc streams backend endpoints openapi"
     " monitoring live app __main__",
     "common": "system repair json_depth browser_libraries languages settings security redis"
-    " heartbeat providers graphs manual markdown node_order",
+    " http_client heartbeat providers graphs manual markdown node_order",
     "ops": "shared servers database people site loading deployment ai plan numbering cli command",
     "worker": "runtime app outside channels models analyses reports jobs monitoring crime_names"
     " __main__",
