@@ -23,6 +23,7 @@ _CORES = (
 )
 _SHOWN = {
     **dict.fromkeys(("ingest_calls", "search_calls", "read_calls", "write_calls", "deliveries")),
+    "ingest_commits": None,
     **dict.fromkeys(("gateway_cores", "api_cores", "live_cores", "routing_cores"), 25),
     **dict.fromkeys(("primary_cores", "read_cores", "replay_cores", "redis_cores"), 25),
     **dict.fromkeys(("wal_mb_second", "disk_bytes"), 10),
@@ -45,7 +46,7 @@ class Compared:
     within: int | None
     """The acceptable error in percent.
 
-    None if the error is not judged. That applies to request rates, which the run sets itself, and
+    None if the error is not judged. That applies to the rates of requests and their commits, and
     to a p99 latency from too few requests.
     """
 

@@ -64,16 +64,17 @@ select
 from unnest(%s::uuid []) as p (user_id)
 """
 # Sets when the workers next check whether each simulated walk needs an alert. The walks all start
-# at the same moment, so their checks would come in bursts. This statement spreads the checks out,
-# as they would be for real walks. It postpones the checks of walks that the current load does not
-# use.
+# at the same moment, so their checks would come in bursts. This statement spreads the checks over
+# their period, as they would be for real walks. The walks that the current load does not use become
+# planned ones. Postponing their checks is not enough: the sweep undoes that for a running watch.
 _SPREAD_CHECKS = """
 update core.watches as w
-set next_look_at = now() + coalesce(
-    (core.next_look(w, now()) - now())
-    * array_position(%(walks)s::uuid [], w.journey_id) / cardinality(%(walks)s::uuid []),
-    %(rest)s
-)
+set state = case when w.journey_id = any(%(walks)s::uuid []) then 'active' else 'planned' end,
+    next_look_at = now() + coalesce(
+        (core.next_regular_look(now(), now()) - now())
+        * array_position(%(walks)s::uuid [], w.journey_id) / cardinality(%(walks)s::uuid []),
+        %(rest)s
+    )
 where w.user_id between %(first)s and %(last)s and w.state <> 'ended'
 """
 

@@ -1,0 +1,44 @@
+"""A calibration's load has as many checks of watches as the walks that it counts would cause."""
+
+from datetime import UTC, datetime, timedelta
+from uuid import UUID, uuid4
+
+import psycopg
+import pytest
+
+from ops.plan.walkers import PREFIX, Walk, Walkers
+from tests.support.queries import scalar
+
+WALKS = 12
+
+
+@pytest.fixture
+def walkers(db: psycopg.Connection) -> Walkers:
+    """Start watched walks like those of a calibration."""
+    db.autocommit = True
+    walks, now = [], datetime.now(UTC)
+    for number in range(WALKS):
+        user, journey = UUID(f"{PREFIX}{number:024x}"), uuid4()
+        with db.transaction():
+            db.execute("select tests.authenticate_as(%s)", [user])
+            db.execute("select api.start_journey(%s, from_lon => 8.6, from_lat => 41.1)", [journey])
+            db.execute(
+                "select api.watch_journey(%s, expected_at => %s, silence_after => null)",
+                [journey, now + timedelta(hours=2)],
+            )
+        walks.append(Walk(str(journey), "", "", 0, 0, 0))
+    return Walkers(walks, [], [])
+
+
+def checked_after(db: psycopg.Connection, seconds: float) -> int:
+    """Sweep as if so many seconds had passed, and return the number of watches checked."""
+    query = "select (tasks.sweep_journeys(now() + make_interval(secs => %s)) ->> 'looked')::integer"
+    return int(scalar(db, query, [seconds]))
+
+
+def test_the_walks_that_a_load_leaves_out_are_not_checked(db, walkers):
+    walkers.under_way(db, 4)
+    checked = scalar(db, "select (tasks.sweep_journeys() ->> 'looked')::integer")
+    assert checked + checked_after(db, 31) == 4
+    walkers.under_way(db, WALKS)
+    assert checked_after(db, 8) == WALKS / 2
