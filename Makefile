@@ -9,7 +9,10 @@ DOCS := .venv-docs
 SITE := build/manual/sources.sha256
 # A test run starts hundreds of Python processes, so let them cache their bytecode.
 unexport PYTHONDONTWRITEBYTECODE
-INSTALL := python deploy/local/install.py
+# The lock files list every package, so pip need not resolve dependencies.
+INSTALL := pip install --quiet --disable-pip-version-check --use-pep517 --no-deps --no-compile
+# pip would compile on one core, and the packages' own tests too. Like pip, skip files that do not compile.
+COMPILE = $(@D)/bin/python -W ignore -m compileall -qq -j0 -x /tests/ $(@D)/lib || true
 # A public server installs only requirements/serving.lock.
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
@@ -58,19 +61,19 @@ venv: $(VENV)/.installed ## create .venv with the pinned development packages
 # Three levels of installation: a serving host, the whole platform, and development.
 $(VENV)/.serving: requirements/serving.lock
 $(VENV)/.runtime: requirements/runtime.lock
-# A serving host gets no package that it does not need, not even a faster installer.
-$(VENV)/.serving: INSTALL := pip install --quiet --disable-pip-version-check
 $(VENV)/.serving $(VENV)/.runtime: pyproject.toml
 	@deploy/local/packages.sh python
 	@echo "saferoute: installing Python packages into $(VENV)"
 	@$(PYTHON) -m venv $(VENV)
-	@$(BIN)/$(INSTALL) -r $(filter %.lock,$^)
-	@$(BIN)/$(INSTALL) --no-deps --editable .
+	@$(BIN)/$(INSTALL) --require-hashes -r $(filter %.lock,$^)
+	@$(BIN)/$(INSTALL) --editable .
+	@$(COMPILE)
 	@touch $@
 
 $(VENV)/.installed: $(VENV)/.runtime requirements/dev.lock
 	@echo "saferoute: installing development packages into $(VENV)"
-	@$(BIN)/$(INSTALL) -r requirements/dev.lock
+	@$(BIN)/$(INSTALL) --require-hashes -r requirements/dev.lock
+	@$(COMPILE)
 	@touch $@
 
 # squawk applies different rules to migrations that run without a transaction.
@@ -129,7 +132,8 @@ $(DOCS)/.installed: requirements/docs.lock
 	@deploy/local/packages.sh python
 	@echo "saferoute: installing the site generator into $(DOCS)"
 	@$(PYTHON) -m venv $(DOCS)
-	@$(DOCS)/bin/$(INSTALL) -r $<
+	@$(DOCS)/bin/$(INSTALL) --require-hashes -r $<
+	@$(COMPILE)
 	@touch $@
 
 check: drift ## run `make drift`, the linters, unit tests and SQL tests (about three minutes)
@@ -169,8 +173,9 @@ PEERS := bench/rpc/postgraphile bench/live/socketio
 $(BENCH)/.installed: pyproject.toml requirements/bench.lock $(PEERS:=/package-lock.json)
 	@deploy/local/packages.sh bench
 	$(PYTHON) -m venv $(BENCH)
-	$(BENCH)/bin/$(INSTALL) -r requirements/bench.lock
-	$(BENCH)/bin/$(INSTALL) --no-deps --editable .
+	$(BENCH)/bin/$(INSTALL) --require-hashes -r requirements/bench.lock
+	$(BENCH)/bin/$(INSTALL) --editable .
+	$(COMPILE)
 	for peer in $(PEERS); do npm ci --prefix $$peer --no-audit --no-fund --loglevel error || exit; done
 	touch $@
 

@@ -17,5 +17,4 @@ lock -c requirements/runtime.lock --extra dev pyproject.toml -o requirements/dev
 lock -c requirements/runtime.lock --extra bench pyproject.toml -o requirements/bench.lock
 lock -c requirements/runtime.lock --group docs -o requirements/docs.lock
 lock --group generator -o requirements/generator.lock
-lock --group installer -o requirements/installer.lock
 lock --group ha -o requirements/ha.lock

@@ -61,7 +61,6 @@ SLOW = (
     "contract/live/test_fuzz.py",
     "unit/operations/test_demo.py",
     "unit/operations/test_prometheus.py",
-    "unit/project/test_installer.py",
     "unit/web/test_browser_libraries.py",
 )
 """The tests in those folders that take too long for the first tier."""

@@ -54,7 +54,7 @@ def _programs(profile: Profile) -> Iterator[Program]:
 def _python(profile: Profile) -> Path:
     """Return this interpreter, under the name that supervisord already has for it.
 
-    pip's scripts run `python3` and uv's run `python`. A new name would restart every program.
+    It may be started as `python3` or as `python`. A new name would restart every program.
     """
     ours, configured = Path(sys.executable), profile.supervisor.configuration or ""
     known = (each for each in ours.parent.glob("python*") if f'"{each}"' in configured)
