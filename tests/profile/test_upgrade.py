@@ -12,12 +12,20 @@ import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
 from ops.servers.postgres import OWN_SETTINGS
 from tests.migration.releases import OLDER, PREVIOUS
-from tests.support.released_server import Server, close_an_alert, serving
+from tests.support.released_server import (
+    Server,
+    close_an_alert,
+    new_walker,
+    raise_an_alert,
+    serving,
+)
+from tests.support.upgrade_traffic import TRIP
 from tests.support.upgrading import LINKS, failed, summary
 
 pytestmark = [pytest.mark.servers, pytest.mark.outside]
@@ -78,6 +86,10 @@ def test_the_upgrade_fails_no_call_and_puts_off_the_restart_of_postgresql(server
     walk = server.ask(WALK)
     assert walk[:2] == ["active", "active"]
     closed_id, link = close_an_alert(server)
+    silent_id, hiding, silent_link = raise_an_alert(server, silent=True)
+    (_, strolling), stroll = new_walker(server), {"journey_id": str(uuid4())}
+    server.call("start_journey", strolling, **stroll, **TRIP)
+    server.call("watch_journey", strolling, **stroll, silence_after="1 hour")
     said = server.run("upgrade")
     made = server.calls_after(0)
     print(said, summary(made))
@@ -87,7 +99,7 @@ def test_the_upgrade_fails_no_call_and_puts_off_the_restart_of_postgresql(server
     assert server.run("backup", "list", "--json").count('"backup"') == backups + 1
     assert "nothing to apply" in server.run("migrate", "--dry-run")
     assert "PostgreSQL must restart" in said
-    assert STAKE in said
+    assert "Watched walks: 2." in said
     assert "saferoute stack up --restart" in said
     assert server.ask(WALK) == walk
     assert {call.function for call in made} >= set(LINKS)
@@ -95,6 +107,11 @@ def test_the_upgrade_fails_no_call_and_puts_off_the_restart_of_postgresql(server
     assert not server.ask(is_open, closed_id)
     server.call("resume_by_link", token=link)
     assert server.ask(is_open, closed_id), "the contact can still take back his all-clear"
+    assert server.call("raise_sos", hiding, alert_id=silent_id)["silent"]
+    assert server.call("alert_by_link", token=silent_link)["silent"]
+    watch = server.call("my_watch", strolling, **stroll)
+    assert (watch["state"], watch["expected_at"]) == ("active", None)
+    server.call("end_journey", strolling, **stroll)
 
 
 def test_a_terminal_is_asked_and_enter_puts_the_restart_off(server: Server) -> None:

@@ -44,7 +44,8 @@ def add_links(connection: psycopg.Connection, walker: str) -> dict[str, str]:
 
 def add_link(connection: psycopg.Connection, table: str, walker: str) -> str:
     """Store one link of a walker's in `table`, and return its token."""
-    token = secrets.token_urlsafe(32)
+    # Releases up to 1.5 put these two characters into many of their links.
+    token = f"{secrets.token_hex(10)}_{secrets.token_hex(10)}-0"
     values = {"token": token.encode(), "walker": walker}
     added = connection.execute(f"insert into core.{table} {_ROWS[table]} limit 1", values)
     assert added.rowcount, table

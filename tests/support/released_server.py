@@ -83,15 +83,25 @@ class Server:
         return [call for call in calls(self.log) if call.began > moment]
 
 
-def close_an_alert(server: Server) -> tuple[str, str]:
-    """Raise a new person's SOS, and let her contact close it. Return its id and his link."""
+def new_walker(server: Server) -> tuple[str, str]:
+    """Return the id and the token of a new person who has a contact."""
     walker = str(uuid4())
-    bearer = server.run("token", "--sub", walker).strip()
     server.ask(CONTACT, walker)
-    alert_id = server.call("raise_sos", bearer, alert_id=str(uuid4()))["alert_id"]
+    return walker, server.run("token", "--sub", walker).strip()
+
+
+def raise_an_alert(server: Server, **arguments: object) -> tuple[str, str, str]:
+    """Raise a new person's SOS. Return its id, her token and her contact's link."""
+    walker, bearer = new_walker(server)
+    alert_id = server.call("raise_sos", bearer, alert_id=str(uuid4()), **arguments)["alert_id"]
     wait_for(lambda: server.ask(IS_ALERTED, walker), "a message to the contact", 60)
     with server.stack.connect("admin", "primary") as admin:
-        link = add_link(admin, "alert_links", walker)
+        return alert_id, bearer, add_link(admin, "alert_links", walker)
+
+
+def close_an_alert(server: Server) -> tuple[str, str]:
+    """Raise a new person's SOS, and let her contact close it. Return its id and his link."""
+    alert_id, _, link = raise_an_alert(server)
     server.call("resolve_by_link", token=link)
     return alert_id, link
 
