@@ -32,8 +32,8 @@ def maps(_: Settings) -> Verdicts:
         command = f"`saferoute cities add {city}` or `saferoute import osm FILE --city {city}`"
         yield (
             "warning",
-            f"an earlier release imported the map of {name}, so it lacks the newer ratings, and "
-            "step-free walks may pass stiles and raised kerbs: run "
+            f"an earlier release imported the map of {name}, so its routes lack the newer rules, "
+            "such as those for roundabouts or step-free walks: run "
             + ("`saferoute demo`" if name == demo_city.NAME else command),
         )
 
