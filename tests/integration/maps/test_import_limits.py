@@ -97,6 +97,6 @@ def test_maps_of_an_older_importer_are_named(db, town, monkeypatch):
     db.execute("update core.cities set reader_version = null, has_traffic_tags = null")
     report = " ".join(run("check").split())
     assert "an earlier release imported the map of Town" in report
-    assert "step-free walks may pass stiles" in report
+    assert "roundabouts or step-free walks" in report
     db.execute("update core.cities set name = 'Wexbourne'")
     assert "raised kerbs: run `saferoute demo`" in " ".join(run("check").split())
