@@ -84,8 +84,11 @@ def test_a_name_is_resolved_only_once(monkeypatch) -> None:
     """
     names = Names(["127.0.0.1"], ["10.0.0.1"])
     monkeypatch.setattr(socket, "getaddrinfo", names)
-    with pytest.raises(TryAgainError, match=r"^cannot connect to the provider$"):
-        Outgoing(allows_loopback=True).post_to_endpoint("http://rebind.example:1/", b"", {})
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        url = f"http://rebind.example:{closed.getsockname()[1]}/"
+        with pytest.raises(TryAgainError, match=r"^cannot connect to the provider$"):
+            Outgoing(allows_loopback=True).post_to_endpoint(url, b"", {})
     assert names.answers == [["10.0.0.1"]]
 
 
