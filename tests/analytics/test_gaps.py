@@ -58,9 +58,6 @@ def ask(db: psycopg.Connection, query: str) -> tuple[list[tuple], str]:
         (f"crimes_in({WEST}, '2016-08-01', '2016-09-01')", "0 of the 31 days"),
         (f"crimes_in({WEST}, '2019-01-01')", "No crime data cover"),
         (f"crimes_in({WEST}, '2016-06-01', '2016-05-01')", "The period is empty"),
-        ("crimes_of_city('Town', '2019-01-15')", "0 of the 31 days"),
-        ("crimes_of_city('Twon', '2016-03-01')", "Twon on 0 of"),
-        ("crimes_of_month('2016-08-01')", "0 of the 31 days"),
         ("crimes_of_year(2019)", "0 of the 365 days"),
         ("crimes where month = '2016-08-01'", "with gaps"),
         ("crimes where month = '2005-01-01'", "from 2016-03-01 to 2016-11-30"),
@@ -133,17 +130,8 @@ def test_coverage_gives_the_share_and_the_days(shared_db) -> None:
     assert ask(shared_db, query) == ([(0.75, 244, 366)], "")
 
 
-@pytest.mark.parametrize(
-    "source",
-    [
-        "crimes_of_area((select id from areas where area = 'East'), '2016-03-01')",
-        "crimes_of_area((select id from areas where area = 'West'), '2019-03-01')",
-        "crimes_of_area(-1, '2016-03-01')",
-        "crime_classes_of_month('2019-03-01')",
-        "crimes_by_class_month where month = '2016-08-01' and why_empty is not null",
-    ],
-)
-def test_a_count_without_data_is_null(shared_db, source: str) -> None:
+def test_a_count_without_data_is_null(shared_db) -> None:
+    source = "crimes_by_class_month where month = '2016-08-01' and why_empty is not null"
     assert ask(shared_db, f"select distinct crimes from {source}")[0] == [(None,)]
 
 

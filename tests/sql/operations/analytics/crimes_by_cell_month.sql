@@ -1,5 +1,5 @@
 -- What an analyst can and cannot see.
-select plan(25);
+select plan(24);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values
@@ -82,9 +82,6 @@ select is(
         where f_table_name = 'crimes_by_cell_month'
     ),
     'POLYGON 4326', 'geometry_columns lists the view, so that GIS programs find it'
-);
-select is(
-    (select sum(crimes) from crimes_of_month('2016-01-31')), 7::numeric, 'crimes_of_month accepts any day of the month'
 );
 
 -- If the view read the table directly, EXPLAIN ANALYZE would show the row count of each plan step, and so reveal the
