@@ -33,8 +33,9 @@ def is_complete(line: str) -> bool:
     command, words = get_command(app), line.split()
     while words and words[0] in getattr(command, "commands", {}):
         command = command.commands[words.pop(0)]
+    context = command.context_class(command, **command.context_settings)
     try:
-        given, rest, _ = command.make_parser(command.context_class(command)).parse_args(words)
+        given, rest, _ = command.make_parser(context).parse_args(words)
     except Exception:
         return False
     return not rest and all(given.get(each.name) for each in command.params if each.required)

@@ -36,7 +36,7 @@ begin
         'manual', json_build_object(
             'queues', 'how-to/run-workers',
             'dead_letters', 'how-to/look-after-alerts',
-            'services', 'how-to/look-after-alerts'
+            'services', 'how-to/run-workers'
         )
     );
 end

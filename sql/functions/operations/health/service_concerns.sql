@@ -15,9 +15,15 @@ begin
             '%s has failed since %s UTC: %s',
             o.service, to_char(o.failing_since at time zone 'UTC', 'YYYY-MM-DD HH24:MI'), o.error
         ),
-        null::text
+        format(
+            'This ends with its next successful call. If you no longer use it, run '
+            '`saferoute psql -c "delete from core.outbound_services where service = %L"`.',
+            o.service
+        )
     from ops.outbound_health as o
-    where o.state in ('down', 'failing');
+    where o.state in ('down', 'failing')
+        -- A sender that the workers no longer have serves no address.
+        and (select bool_and(s.prefixes = '{}') from core.senders as s where s.provider = o.service) is not true;
 end
 $$;
 

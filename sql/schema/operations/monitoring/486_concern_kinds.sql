@@ -17,7 +17,7 @@ from (
         'no task, watched walk or alert waits for a worker'
     ),
     (5, 'self_test', 'self-test', 'Self-test of the alarm', true, 'how-to/watch-the-alarm', null),
-    (6, 'services', 'services', 'Services outside', true, 'how-to/look-after-alerts', 'no outside service is failing'),
+    (6, 'services', 'services', 'Services outside', true, 'how-to/run-workers', 'no outside service is failing'),
     (7, 'messages', 'messages', 'Messages', false, 'how-to/message-providers', 'none failed in the last hour'),
     (8, 'replicas', 'replicas', 'Replicas', false, 'how-to/look-after-replicas', 'every replica keeps up'),
     (9, 'backups', 'backups', 'Backups', false, 'how-to/back-up-and-restore', null),

@@ -1,5 +1,5 @@
 -- Tests what the operator's console shows when something is wrong with the platform.
-select plan(19);
+select plan(21);
 
 select tests.name_contacts();
 reset role;
@@ -63,6 +63,16 @@ select is(
     array['red', 'sms has failed since 2026-01-01 00:00 UTC: it does not answer'], 'a failing provider is a red concern'
 );
 select is(ops.work() -> 'services' -> 0 ->> 'state', 'down', 'a failing provider is listed as down');
+select tasks.offer_senders('[{"channel": "sms", "provider": "sms", "place": 1, "prefixes": [""], "has_receipts": true}]');
+select is((
+    select c.state from ops.concerns() as c
+    where c.concern = 'services'
+), 'red', 'it is red as long as the workers have it');
+select tasks.offer_senders('[]');
+select is((
+    select c.state from ops.concerns() as c
+    where c.concern = 'services'
+), 'green', 'a provider that was removed from the settings is no concern');
 
 insert into core.ai_spending (feature, period, begins_at, amount) values ('*', 'day', date_trunc('day', now(), 'UTC'), 1.7);
 select is(
