@@ -20,6 +20,8 @@ from ops.shared.errors import OperatorError
 INPUT = "cpu_speed"
 REFERENCE_SPEED = 2.5
 """The speed of the reference machine. No machine gets more, because no faster one was measured."""
+_MOST_SPEED = 5
+"""A higher speed is a typing error, and would advise far too small a machine."""
 _DEFAULT_SOURCE = "the 2.0 GHz Xeon of bench/capacity"
 _MEASURED = "measured on this machine"
 _SECONDS = 1.5
@@ -71,7 +73,7 @@ def with_speed(model: Model, given: Mapping[str, Range]) -> Model:
     """Return the model with the speed in `given`, or else with that of this machine.
 
     Nothing is measured if an operator has stored a speed, or has already allowed for fast cores
-    with a `busy_cost_share` below 1. Raises OperatorError for a speed of zero.
+    with a `busy_cost_share` below 1. Raises OperatorError for an impossible speed.
     """
     speed = model.inputs[INPUT]
     is_default = (speed.source, speed.only) == (_DEFAULT_SOURCE, Range(1, 1, 1))
@@ -81,8 +83,10 @@ def with_speed(model: Model, given: Mapping[str, Range]) -> Model:
     elif is_default and busy_share.likely >= 1:
         found = measure()
         speed = _changed(model, Range(found, found, found), _MEASURED)
-    if speed.low == 0:
-        raise OperatorError(f"{INPUT} must be above 0: a 2.0 GHz Xeon has the speed 1")
+    if speed.low == 0 or speed.high > _MOST_SPEED:
+        raise OperatorError(
+            f"{INPUT} must be above 0 and at most {_MOST_SPEED}: a 2.0 GHz Xeon has the speed 1"
+        )
     return replace(model, inputs={**model.inputs, INPUT: speed})
 
 

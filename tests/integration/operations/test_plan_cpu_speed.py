@@ -53,5 +53,6 @@ def test_the_settings_of_one_server_name_the_speed(where):
     assert "cpu_speed=1..2 (given by --set)" in saferoute_here("plan", *words, **where).stdout
 
 
-def test_a_speed_of_zero_is_refused(where):
+def test_an_impossible_speed_is_refused(where):
     assert "cpu_speed must be above 0" in refusal(where, "cost", "--set", "cpu_speed=0")
+    assert "at most 5" in refusal(where, "cost", "--set", "cpu_speed=25")
