@@ -48,9 +48,10 @@ def upgrade(
         _show_effects(kind)
         return
     browser_libraries.fetch()
+    again = "saferoute upgrade --no-backup" if no_backup else "saferoute upgrade"
     for number, step in enumerate(steps, 1):
         if not step.is_manual:
-            _run(number, step)
+            _run(number, step, again)
         elif step is backup:
             _confirm_backup(step)
         else:
@@ -110,7 +111,7 @@ def _show_effects(kind: Kind | None) -> None:
     typer.echo("Nothing was changed.")
 
 
-def _run(number: int, step: Step) -> None:
+def _run(number: int, step: Step, again: str) -> None:
     """Run a step in a new process, which imports the packages that earlier steps installed."""
     typer.secho(f"\n{number}. {step.title}: {step.command}", bold=True)
     program, *arguments = shlex.split(step.command)
@@ -120,8 +121,8 @@ def _run(number: int, step: Step) -> None:
         has_failed = subprocess.run([program, *arguments], check=False).returncode != 0
     except KeyboardInterrupt:
         raise OperatorError(
-            f"Upgrade step {number} was interrupted, and a program may be stopped. Run `saferoute "
-            "upgrade` again."
+            f"Upgrade step {number} was interrupted, and a program may be stopped. Run `{again}` "
+            "again."
         ) from None
     except OSError as error:
         raise OperatorError(
@@ -130,8 +131,8 @@ def _run(number: int, step: Step) -> None:
         ) from error
     if has_failed:
         raise OperatorError(
-            f"Upgrade step {number} failed. Correct the error above, and run `saferoute upgrade` "
-            f"again ({_PAGE})."
+            f"Upgrade step {number} failed. Correct the error above, and run `{again}` again "
+            f"({_PAGE})."
         )
 
 
