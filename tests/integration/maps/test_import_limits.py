@@ -99,4 +99,4 @@ def test_maps_of_an_older_importer_are_named(db, town, monkeypatch):
     assert "an earlier release imported the map of Town" in report
     assert "roundabouts or step-free walks" in report
     db.execute("update core.cities set name = 'Wexbourne'")
-    assert "raised kerbs: run `saferoute demo`" in " ".join(run("check").split())
+    assert "step-free walks: run `saferoute demo`" in " ".join(run("check").split())
