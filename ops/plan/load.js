@@ -37,14 +37,16 @@ function scenarios() {
   const found = {};
   for (const name of classes) {
     if (order.rates[name] > 0) {
+      // k6 drops a call if no virtual user is free, and the API holds uploads for up to 0.2 s.
+      const vus = Math.max(20, Math.ceil(order.rates[name] / 2));
       found[name] = {
         executor: 'constant-arrival-rate',
         exec: name,
         rate: Math.max(1, Math.round(order.rates[name] * PER_S)),
         timeUnit: `${PER_S}s`,
         duration: `${left()}ms`,
-        preAllocatedVUs: order.vus,
-        maxVUs: 4 * order.vus,
+        preAllocatedVUs: vus,
+        maxVUs: 4 * vus,
         gracefulStop: '5s',
       };
     }

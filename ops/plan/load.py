@@ -94,7 +94,6 @@ def run(
             "rates": {kind: load.rates.get(kind, 0) for kind in CLASSES},
             "positions_a_post": load.positions_a_post,
             "sockets": load.watchers,
-            "vus": 20,
             "prefix": f"{PREFIX}-{uuid.uuid4().hex[:4]}-8000-8000",
             "summary": str(folder / "summary.json"),
         }

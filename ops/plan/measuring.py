@@ -84,7 +84,7 @@ def calibrate(
     if doubts and not beside_others:
         raise OperatorError(
             "the measurements are unreliable and were not saved: repeat them on an idle machine, "
-            "or add --beside-others to save them anyway"
+            f"or add --beside-others to save them anyway. {' '.join(doubts)}"
         )
     calibration.save(costs, found)
 

@@ -77,6 +77,11 @@ set state = case when w.journey_id = any(%(walks)s::uuid []) then 'active' else 
     )
 where w.user_id between %(first)s and %(last)s and w.state <> 'ended'
 """
+# An upload costs about twice as much during an alert, which collects its positions too.
+_CANCEL_DRILLS = """
+select core.cancel_sos(a.user_id, a.alert_id, null, null) from core.alerts as a
+where a.user_id between %(first)s and %(last)s and a.ended_at is null
+"""
 
 Place = tuple[float, float]
 Trip = dict[str, float]
@@ -113,9 +118,10 @@ class Walkers:
     def under_way(self, connection: psycopg.Connection, count: int) -> "Walkers":
         """Make `count` of the walks active: the workers check only these, and not the others.
 
-        Return the walks for which the load generator should send requests: the active walks, or all
-        walks if `count` is zero.
+        The drills of an earlier load are cancelled. Return the walks for which the load generator
+        should send requests: the active walks, or all walks if `count` is zero.
         """
+        connection.execute(_CANCEL_DRILLS, _IDS)
         walks = self.walks[len(self.walks) - count :]
         ids = [walk.journey_id for walk in walks]
         connection.execute(_SPREAD_CHECKS, {**_IDS, "walks": ids, "rest": _ARRIVAL})
