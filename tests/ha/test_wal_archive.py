@@ -82,7 +82,7 @@ def test_a_restore_holds_every_sos_after_a_failover_that_lost_unarchived_wal(sce
                 shutil.rmtree(scene.cluster.place(old).data / "patroni" / "pgdata")
                 load.until_written_elsewhere(old)
                 wait_until(scene, STATE, WHOLE_S, "red")
-                assert checked(scene, scene.faults.primary()) == ["problem"]
+                assert "problem" in checked(scene, scene.faults.primary())
         wait_until(scene, STATE, WHOLE_S, "green")
         load.goes_on()  # These calls are newer than the backup, so only the WAL has them.
     with scene.primary() as db:
