@@ -1,5 +1,5 @@
 # One image for every program: docs/how-to/run-it-on-one-machine.md#run-it-in-a-container
-ARG BASE=docker.io/library/debian:bookworm-slim
+ARG BASE=docker.io/library/python:3.14-slim-bookworm
 FROM $BASE AS system
 
 # apt may need a proxy's certificate before the package ca-certificates is there to install it.
@@ -23,7 +23,7 @@ ARG PIP_INDEX_URL
 # pip trusts only its own list of authorities unless it is given the system's.
 ARG PIP_CERT=/etc/ssl/certs/ca-certificates.crt
 COPY requirements/runtime.lock requirements/
-RUN python3 -m venv .venv \
+RUN python3.14 -m venv .venv \
     && .venv/bin/pip install --quiet --no-cache-dir --require-hashes -r requirements/runtime.lock
 COPY . .
 # The browser libraries come from npm's own registry by default. A failed download must fail the build, because the

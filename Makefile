@@ -1,7 +1,6 @@
 # `make help` lists the targets.
 SHELL := /bin/bash
-# Prefer the system's Python. The recipe's shell decides, because an earlier line may have installed it.
-PYTHON ?= $$(/usr/bin/python3 -c 'import ensurepip, tomllib' 2>/dev/null && echo /usr/bin/python3 || echo python3)
+PYTHON ?= python$(file <.python-version)
 VENV := .venv
 BIN := $(VENV)/bin
 BENCH := .venv-bench
@@ -13,6 +12,14 @@ unexport PYTHONDONTWRITEBYTECODE
 INSTALL := pip install --quiet --disable-pip-version-check --use-pep517 --no-deps --no-compile
 # pip would compile on one core, and the packages' own tests too. Like pip, skip files that do not compile.
 COMPILE = $(@D)/bin/python -W ignore -m compileall -qq -j0 -x /tests/ $(@D)/lib || true
+# The servers' users may be unable to follow a version manager's links, so an environment uses Python's real path.
+# If it had another Python, that one's packages stay, because running programs may still import them.
+define CREATE
+@real=$$($(PYTHON) -c 'import ensurepip, os, sys; print(os.path.realpath(sys.executable))' 2>/dev/null) || { \
+	echo "saferoute: Cannot run $(PYTHON) with venv. See docs/how-to/run-it-on-one-machine.md#get-python" >&2; exit 2; }; \
+[ $(@D)/bin/python -ef "$$real" ] || rm -f $(@D)/bin/python* $(addprefix $(@D)/,.serving .runtime .installed); \
+"$$real" -m venv $(@D)
+endef
 # A public server installs only requirements/serving.lock.
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
@@ -61,10 +68,9 @@ venv: $(VENV)/.installed ## create .venv with the pinned development packages
 # Three levels of installation: a serving host, the whole platform, and development.
 $(VENV)/.serving: requirements/serving.lock
 $(VENV)/.runtime: requirements/runtime.lock
-$(VENV)/.serving $(VENV)/.runtime: pyproject.toml
-	@deploy/local/packages.sh python
+$(VENV)/.serving $(VENV)/.runtime: pyproject.toml .python-version
 	@echo "saferoute: installing Python packages into $(VENV)"
-	@$(PYTHON) -m venv $(VENV)
+	$(CREATE)
 	@$(BIN)/$(INSTALL) --require-hashes -r $(filter %.lock,$^)
 	@$(BIN)/$(INSTALL) --editable .
 	@$(COMPILE)
@@ -90,7 +96,6 @@ lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pag
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
-	@command -v npm >/dev/null || deploy/local/packages.sh test
 	web/lint/run.sh
 	@$(MAKE) -s $(VENV)/.linted-sql
 	$(BIN)/python -m tests.lint.function_bodies
@@ -128,10 +133,9 @@ $(SITE): requirements/docs.lock common/manual.py $(shell find docs/*) \
 		$(wildcard web/manual/*.* web/manual/theme/*)
 	@$(MAKE) -s docs
 
-$(DOCS)/.installed: requirements/docs.lock
-	@deploy/local/packages.sh python
+$(DOCS)/.installed: requirements/docs.lock .python-version
 	@echo "saferoute: installing the site generator into $(DOCS)"
-	@$(PYTHON) -m venv $(DOCS)
+	$(CREATE)
 	@$(DOCS)/bin/$(INSTALL) --require-hashes -r $<
 	@$(COMPILE)
 	@touch $@
@@ -170,9 +174,9 @@ test-machines: venv ## follow the deployment guides on bare Debian in containers
 
 PEERS := bench/rpc/postgraphile bench/live/socketio
 
-$(BENCH)/.installed: pyproject.toml requirements/bench.lock $(PEERS:=/package-lock.json)
+$(BENCH)/.installed: pyproject.toml .python-version requirements/bench.lock $(PEERS:=/package-lock.json)
 	@deploy/local/packages.sh bench
-	$(PYTHON) -m venv $(BENCH)
+	$(CREATE)
 	$(BENCH)/bin/$(INSTALL) --require-hashes -r requirements/bench.lock
 	$(BENCH)/bin/$(INSTALL) --editable .
 	$(COMPILE)

@@ -7,8 +7,8 @@ options=("$@")
 
 # Extras stay in the locks: without them, Debian 12's pip refuses to install with hashes.
 lock() {
-    uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-strip-extras \
-        --custom-compile-command "make lock" "${options[@]}" "$@"
+    uv pip compile --quiet --universal --python-version "${python:-$(<.python-version)}" --generate-hashes \
+        --no-strip-extras --custom-compile-command "make lock" "${options[@]}" "$@"
 }
 
 lock pyproject.toml -o requirements/runtime.lock
@@ -17,4 +17,4 @@ lock -c requirements/runtime.lock --extra dev pyproject.toml -o requirements/dev
 lock -c requirements/runtime.lock --extra bench pyproject.toml -o requirements/bench.lock
 lock -c requirements/runtime.lock --group docs -o requirements/docs.lock
 lock --group generator -o requirements/generator.lock
-lock --group ha -o requirements/ha.lock
+python=3.11 lock --group ha -o requirements/ha.lock # Like PostgreSQL, Patroni runs on what Debian has.

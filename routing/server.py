@@ -95,8 +95,7 @@ class Server:
         """Keep reading during a search, to notice when the client disconnects."""
         requests: asyncio.Queue[bytes] = asyncio.Queue()
         responding = asyncio.create_task(self._respond(requests, writer))
-        # Python 3.11 logs an error for a handler that is cancelled when the engine stops.
-        ends = ConnectionError, EOFError, asyncio.LimitOverrunError, asyncio.CancelledError
+        ends = ConnectionError, EOFError, asyncio.LimitOverrunError
         with closing(writer), suppress(*ends):
             try:
                 while True:

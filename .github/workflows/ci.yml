@@ -20,8 +20,8 @@ jobs:
           || '["run drift", "run lint", "run test", "run browser", "run rest"]') }}
     runs-on: ubuntu-latest
     container:
-      # This is Debian 12 with git, without which the checkout would have no history.
-      image: buildpack-deps:bookworm
+      # This is Debian 12 with Python and git, without which the checkout would have no history.
+      image: python:3.14-bookworm
       # Tests mount disks and create network namespaces. --init reaps the servers that they kill.
       options: --init --privileged --shm-size 10g
     steps:
@@ -29,6 +29,9 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       # The runner's user owns the checkout, and the container's root reads its history.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/${{ matrix.script }}

@@ -18,7 +18,6 @@ OURS, PEER = "saferoute", "socket.io"
 SHARES = 10
 """The number of share links to create for a walk. Each admits 100 watchers per gateway."""
 _SOCKETIO = Path(__file__).parent / "socketio"
-_NODE = _SOCKETIO / "node_modules" / ".bin" / "node"
 
 
 @dataclass(frozen=True)
@@ -104,10 +103,10 @@ def theirs(redis: TestCluster, cores: Cores) -> Iterator[Peer]:
     }
     ports = tuple(free_port() for _ in range(GATEWAYS))
     gateways = tuple(
-        Process([_NODE, _SOCKETIO / "gateway.mjs"], environment | {"PORT": str(port)}, core)
+        Process(["node", _SOCKETIO / "gateway.mjs"], environment | {"PORT": str(port)}, core)
         for port, core in zip(ports, cores.gateways, strict=True)
     )
-    publisher = Process([_NODE, _SOCKETIO / "publisher.mjs"], environment, cores.rest)
+    publisher = Process(["node", _SOCKETIO / "publisher.mjs"], environment, cores.rest)
     with started(*gateways, publisher):
         for process in (*gateways, publisher):
             process.expect("ready")

@@ -1,7 +1,6 @@
 """Start Valhalla in its own process, and ask it for walks."""
 
 import json
-import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,23 +13,10 @@ HERE = Path(__file__).parent
 PEER = "Valhalla pedestrian, shortest"
 
 
-def valhalla_python() -> str:
-    """Return the path of a Python interpreter that can run pyvalhalla.
-
-    That is the running interpreter, or a separate one if the running one is older than 3.12.
-    """
-    if sys.version_info >= (3, 12):
-        return sys.executable
-    folder = Path(sys.prefix) / "valhalla"
-    if subprocess.run([HERE / "valhalla_python.sh", folder], check=False).returncode:
-        sys.exit("no Python for pyvalhalla: see bench/routing/README.md")
-    return str(folder / "python")
-
-
 @contextmanager
 def valhalla_peer(folder: Path, city_map: Path = PORTO) -> Iterator[Process]:
     """Run Valhalla in its own process, with tiles of this map."""
-    command = [valhalla_python(), str(HERE / "valhalla_peer.py"), str(city_map), str(folder)]
+    command = [sys.executable, str(HERE / "valhalla_peer.py"), str(city_map), str(folder)]
     with Process(command) as process:
         if not process.stdout.readline():
             sys.exit("pyvalhalla did not start: see bench/routing/README.md")

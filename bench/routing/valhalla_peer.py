@@ -1,4 +1,4 @@
-"""Time Valhalla's route searches. Run this script with a Python that has pyvalhalla.
+"""Time Valhalla's route searches.
 
 `python valhalla_peer.py MAP.osm.pbf FOLDER` builds tiles in FOLDER. It then reads one JSON request
 per line, and prints [milliseconds spent in Actor.route, length in metres]. The length is null if

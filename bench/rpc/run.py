@@ -152,7 +152,7 @@ def fill(bench: BenchServer) -> None:
 def command(name: str, port: int) -> list[str | Path]:
     """Return the command line of a service."""
     if name == "PostGraphile":
-        return [POSTGRAPHILE / "node_modules" / ".bin" / "node", POSTGRAPHILE / "service.mjs"]
+        return ["node", POSTGRAPHILE / "service.mjs"]
     if name == "api":
         return [*PYTHON, "api"]
     module = f"bench.rpc.{name.lower()}_service:app"

@@ -10,6 +10,7 @@ import uuid
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import contextmanager
+from multiprocessing import get_context
 from statistics import median
 
 import psycopg
@@ -39,7 +40,7 @@ def measure(known: Settings) -> list[Result]:
         walkers = settle(db, count, 1, channels=["sms"], contacts=contacts).walkers
     tokens = [token(each, known.jwt_secret.get_secret_value()) for each in walkers]
     rounds = []
-    with ProcessPoolExecutor(1, initializer=_become_a_phone) as phone:
+    with ProcessPoolExecutor(1, get_context("fork"), initializer=_become_a_phone) as phone:
 
         def calls(count: int) -> list[float]:
             own = [tokens.pop() for _ in range(count)]

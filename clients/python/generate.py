@@ -11,7 +11,7 @@ DOCUMENT = PACKAGE.parents[2] / "docs/reference/openapi.json"
 _NOTICE = "Generated from OpenAPI by `make clients`. Do not edit."
 _OPTIONS = (
     *("--input-file-type", "openapi", "--output-model-type", "typing.TypedDict"),
-    *("--target-python-version", "3.11", "--no-use-closed-typed-dict", "--formatters", "builtin"),
+    *("--target-python-version", "3.14", "--no-use-closed-typed-dict", "--formatters", "builtin"),
     *("--enum-field-as-literal", "all", "--strict-nullable", "--disable-future-imports"),
     *("--custom-file-header", f'"""Arguments and answers. {_NOTICE}"""'),
 )

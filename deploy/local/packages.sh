@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# packages.sh python|run|server|ha|test|test-servers|chaos|bench|clock: installs the missing Debian packages for .venv,
-# `make up`, a public server, `make ha-up`, `make test`, `make test-servers`, `make chaos`, `make bench` or
-# tests/clock/run_at.sh. It lists them first, and prints nothing if none are missing. Without apt or root, a trial uses
-# the programs that are there. If something is missing and cannot be installed, it lists all of that and exits with 2.
+# packages.sh run|server|ha|test|test-servers|chaos|bench|clock: installs the missing Debian packages for `make up`,
+# a public server, `make ha-up`, `make test`, `make test-servers`, `make chaos`, `make bench` or tests/clock/run_at.sh.
+# It lists them first, and prints nothing if none are missing. Without apt or root, a trial uses the programs that are
+# there. If something is missing and cannot be installed, it lists all of that and exits with 2.
 set -euo pipefail
 
-readonly minimum=15
+readonly minimum=15 minimum_node=26
 # A drop-in file, so that the administrator's own settings stay untouched.
 readonly no_cluster=/etc/postgresql-common/createcluster.d/saferoute-install.conf
 # This script decides which services a package may start. If the administrator has one, it is left in place.
@@ -56,8 +56,6 @@ wanted() {
         echo gcc libc6-dev
         return
     fi
-    echo python3 python3-venv
-    [ "$1" = python ] && return
     echo "postgresql-$2" "postgresql-$2-postgis-3" "postgresql-$2-partman" "postgresql-$2-pgrouting"
     echo python3-psycopg2 # for pg_partman's scripts
     echo redis-server nginx pgbackrest
@@ -67,11 +65,10 @@ wanted() {
         return
     fi
     echo etcd-server haproxy keepalived iproute2 procps curl
+    echo python3-venv # for Patroni
     [ "$1" = ha ] && return
     if [ "$1" = bench ]; then
         echo debootstrap systemd-container osm2pgsql wrk
-        # A Node.js that is not Debian's already includes npm.
-        command -v npm >/dev/null || echo npm
         return
     fi
     echo "postgresql-$2-pgtap" "postgresql-$2-plpgsql-check" faketime nftables
@@ -80,8 +77,6 @@ wanted() {
     [ "$1" != test ] || echo gdal-bin # ogr2ogr, with which analysts export views
     [ "$1" != test ] || echo graphviz # draws the tables for `saferoute reference`
     [ "$1" != test ] || echo git # for the tests of migrations and of the wheel
-    # npm builds the TypeScript client. A Node.js that is not Debian's already includes it.
-    [ "$1" != test ] || command -v npm >/dev/null || echo npm
     [ "$1" != chaos ] || echo gcc libc6-dev
 }
 
@@ -94,12 +89,7 @@ missing() {
 
 # Print what a trial lacks if it uses the programs on PATH. ops/servers/postgres.py finds PostgreSQL in the same way.
 missing_programs() {
-    local python name
-    for python in ${PYTHON:-/usr/bin/python3 python3} ""; do
-        "$python" -c 'import ensurepip, tomllib' 2>/dev/null && break
-    done
-    [ -n "$python" ] || echo "Python 3.11 or newer with venv"
-    [ "$1" = run ] || return 0
+    local name
     for name in redis-server redis-cli nginx setpriv; do
         PATH=$PATH:/usr/sbin command -v "$name" >/dev/null || echo "$name"
     done
@@ -167,15 +157,21 @@ add() {
     for package in "${services[@]}"; do as_root update-rc.d "${package/etcd-server/etcd}" disable; done
 }
 
-target=${1:?Name a set of packages: python, run, server, ha, test, test-servers, chaos, bench or clock}
+target=${1:?Name a set of packages: run, server, ha, test, test-servers, chaos, bench or clock}
 remove_leftovers
+
+# The tests build the TypeScript client, and two of the benchmarks' peers are written in JavaScript.
+if [[ $target == test* || $target == bench ]]; then
+    node=$(node --version 2>/dev/null | sed -E 's/^v([0-9]+).*/\1/') || true
+    [ "${node:-0}" -ge "$minimum_node" ] || fail "Node.js $minimum_node or newer must be on PATH. Get it from nodejs.org."
+fi
 
 major=$(postgresql_major)
 lacking=$(missing "$target" "${major:-NN}")
 [ -n "$lacking" ] || exit 0
 
-if [ "$target" = python ] || [ "$target" = run ]; then
-    programs=$(missing_programs "$target")
+if [ "$target" = run ]; then
+    programs=$(missing_programs)
     advice=" A trial can also use programs on PATH, but lacks: ${programs//$'\n'/, }."
     advice+=" See docs/how-to/run-it-on-one-machine.md, which also has a container for a Mac or Windows."
     # With all programs there, do not ask for a password that the user may not have.
@@ -193,7 +189,7 @@ as_root apt-get update --quiet -o DPkg::Lock::Timeout=300 \
     || echo "saferoute: apt-get update failed. Continuing with the existing package lists." >&2
 major=$(postgresql_major)
 mapfile -t needed < <(missing "$target" "${major:-NN}")
-if [ "$target" != python ] && [ "${major:-0}" -lt "$minimum" ]; then
+if [ "${major:-0}" -lt "$minimum" ]; then
     fail "PostgreSQL $minimum or newer is needed, but apt offers ${major:+PostgreSQL }${major:-none}. Add the repository apt.postgresql.org."
 fi
 [ ${#needed[@]} = 0 ] || add "${needed[@]}"

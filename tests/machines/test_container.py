@@ -41,7 +41,7 @@ class Image:
     """One stage of the build."""
 
     system: Chroot
-    variables: dict = field(default_factory=lambda: {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"})
+    variables: dict = field(default_factory=lambda: {"PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"})
     arguments: dict = field(default_factory=dict)
     """The build arguments that the stage has declared, which an engine records in its history."""
     folder: str = "/"

@@ -3,7 +3,7 @@
 Each version comes from the Debian release that ships it, unpacked into a temporary chroot. The
 suite `sql` starts a server in the chroot and runs `tests/sql` against it from the host. The suite
 `partitions` runs the maintenance tests and the PgBouncer test entirely inside the chroot, with
-that release's programs and Python. The results are written to docs/reference/versions.md.
+that release's programs. The results are written to docs/reference/versions.md.
 """
 
 import argparse

@@ -7,6 +7,7 @@ even if it is killed, so nothing stays mounted or running on the host.
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -16,6 +17,7 @@ from platform import freedesktop_os_release
 
 CACHE = Path("/var/cache/saferoute-matrix")
 PACKAGES = ("", "-postgis-3", "-pgrouting", "-partman", "-pgtap", "-plpgsql-check")
+PYTHON = f"python{sys.version_info.major}.{sys.version_info.minor}"
 _PREFIX = "saferoute-matrix-"
 _ISOLATED = (
     *("setpriv", "--pdeathsig", "KILL", "--"),
@@ -44,7 +46,7 @@ class Chroot:
         return _run(self.command(*arguments), arguments[0])
 
     def unpack(self, suite: str, mirror: str) -> None:
-        """Install a minimal system of this release."""
+        """Install a minimal system of this release, and a copy of this machine's Python."""
         self.cache.mkdir(parents=True, exist_ok=True)
         _run(
             [
@@ -53,6 +55,15 @@ class Chroot:
             ],
             "debootstrap",
         )
+        self._copy_python()
+
+    def _copy_python(self) -> None:
+        prefix = Path(sys.base_prefix)
+        if prefix == Path("/usr"):
+            raise NotAvailableError("a system's own Python cannot be copied: use another build")
+        shutil.copytree(prefix, self.root / prefix.relative_to("/"), True, dirs_exist_ok=True)
+        if not (link := self.root / "usr/local/bin" / PYTHON).exists():
+            link.symlink_to(prefix / "bin" / PYTHON)
 
     def add(self, *packages: str) -> None:
         """Install Debian packages without starting their services."""
@@ -111,7 +122,7 @@ def _remove_stale() -> None:
 
 def _run(command: list[str], name: str) -> str:
     environment = {
-        "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
+        "PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
         "LANG": "C.UTF-8",
         "DEBIAN_FRONTEND": "noninteractive",
     }

@@ -9,7 +9,7 @@ import xml.etree.ElementTree as ElementTree
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.matrix.chroot import Chroot, NotAvailableError
+from tests.matrix.chroot import PYTHON, Chroot, NotAvailableError
 from tests.support.source_files import source_files
 
 REPOSITORY = Path(__file__).resolve().parents[2]
@@ -71,11 +71,10 @@ def run_sql(conninfo: str) -> Tally:
 
 
 def add_python(system: Chroot) -> str:
-    """Install Python, the pinned packages and the test programs. Return Python's version."""
-    system.add("python3-venv", "python3-psycopg2", "faketime", "pgbouncer", "redis-server")
-    system.run("python3", "-m", "venv", _VENV)
+    """Install the pinned packages and the test programs. Return Python's version."""
+    system.add("python3-psycopg2", "faketime", "pgbouncer", "redis-server")
+    system.run(PYTHON, "-m", "venv", _VENV)
     shutil.copy(REPOSITORY / "requirements" / "dev.lock", system.root / "srv")
-    # The lock is complete. Debian 12's pip would miss a pin that it has only with an extra.
     _pip_install(system, "--no-deps", "-r", "/srv/dev.lock")
     return system.run(_PYTHON, "--version").split()[1]
 

@@ -202,7 +202,7 @@ def _refuse_unreachable_code() -> None:
         action, advice = f"read the code in {folder}", "Clone into /opt/saferoute, with umask 022."
         if folder == Path(sys.base_prefix):
             action = f"run the Python at {folder}"
-            advice = "Create `.venv` with the system's Python."
+            advice = "Install Python where every user can read it, and create `.venv` again."
         # If the code is in a home folder, the permissions of its parent folders do not matter:
         # systemd hides the home folders and bind-mounts only the code's folder into the service.
         above = [] if has_systemd() and _is_in_a_home(folder) else folder.parents

@@ -1,11 +1,7 @@
 // Ferrostar's own parser and navigation core walk a route. Prints what a walker would see and hear.
 // Usage: node ferrostar.mjs NODE_MODULES URL
-import { webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
-
-// Ferrostar takes its random numbers from this global, which Node.js 18 lacks.
-globalThis.crypto ??= webcrypto;
 
 const [modules, url] = process.argv.slice(2);
 // The package is built for bundlers, so its WebAssembly is linked by hand.

@@ -14,9 +14,8 @@ import pytest
 from common.system.paths import REPOSITORY
 
 SCRIPT = REPOSITORY / "deploy" / "local" / "packages.sh"
-PYTHON = ["python3", "python3-venv"]
 SERVICES = ["redis-server", "nginx"]
-OTHERS = ("faketime", "pgbackrest", *SERVICES)
+OTHERS = ("faketime", "python3-psycopg2", "pgbackrest", *SERVICES)
 EXTENSIONS = ("postgis", "pgrouting", "pg_partman", "pg_trgm", "pg_stat_statements")
 POLICY = Path("/usr/sbin/policy-rc.d")
 
@@ -33,6 +32,7 @@ class Machine:
             (self.bin / tool).symlink_to(str(shutil.which(tool)))
         (folder / "installed").write_text("".join(f"installed {name}\n" for name in installed))
         self._program("id", "echo 1000")
+        self._program("node", "echo v26.1.0")
         self._program("apt-get", "exit 1")
         self._program("apt-cache", f"echo '  Depends: postgresql-{offered}'")
         self._program("dpkg-query", f"cat {folder}/installed")
@@ -46,7 +46,7 @@ class Machine:
 
     def bring(self, *programs: str, extensions: tuple[str, ...] = ()) -> None:
         """Put programs on PATH that apt knows nothing of, with a PostgreSQL 18."""
-        for name in (*programs, "initdb", "python3"):
+        for name in (*programs, "initdb"):
             self._program(name, "true")
         (self.bin / "extension").mkdir()
         for name in extensions:
@@ -71,7 +71,7 @@ class Machine:
     def added(self) -> list[str]:
         [line] = [line for line in self.commands if "apt-get install" in line]
         return [
-            word for word in line.split() if word.startswith(("python3", "postgresql-", *OTHERS))
+            word for word in line.split() if word.startswith(("postgresql-", *OTHERS))
         ]
 
 
@@ -86,39 +86,49 @@ def test_a_fresh_machine_gets_the_postgresql_of_its_distribution(tmp_path, major
     machine = Machine(tmp_path, major, [])
     result = machine.add("run")
     assert result.returncode == 0, result.stderr
-    assert machine.added == PYTHON + server(major)
+    assert machine.added == server(major)
     assert f"postgresql-{major}-postgis-3" in result.stdout
 
 
 def test_the_test_mode_installs_only_the_test_packages_that_are_missing(tmp_path) -> None:
-    machine = Machine(tmp_path, 15, PYTHON + server(15))
+    machine = Machine(tmp_path, 15, server(15))
     machine.add("test")
     assert machine.added == ["postgresql-15-pgtap", "postgresql-15-plpgsql-check", "faketime"]
 
 
 @pytest.mark.parametrize("absent", ["nothing", "chromium-headless-shell"])
 def test_chromium_is_installed_only_if_apt_has_it(tmp_path, absent) -> None:
-    machine = Machine(tmp_path, 16, PYTHON + server(16))
+    machine = Machine(tmp_path, 16, server(16))
     machine._program("apt-cache", f'[ "$2" != {absent} ] && echo "Filename: pool/$2.deb"')
     assert machine.add("test").returncode == 0
     assert "postgresql-16-pgtap" in machine.added
     assert ("chromium" in " ".join(machine.commands)) == (absent == "nothing")
 
 
+@pytest.mark.parametrize("node", ["echo v18.20.4", "exit 127"])
+def test_only_the_tests_need_a_current_nodejs(tmp_path, node) -> None:
+    machine = Machine(tmp_path, 15, server(15))
+    machine._program("node", node)
+    assert machine.add("run").returncode == 0
+    result = machine.add("test")
+    assert (result.returncode, machine.commands) == (2, [])
+    assert "Node.js 26" in result.stderr
+
+
 def test_a_newer_postgresql_that_is_already_installed_is_used(tmp_path) -> None:
-    machine = Machine(tmp_path, 15, [*PYTHON, *server(15), "postgresql-17"])
+    machine = Machine(tmp_path, 15, [*server(15), "postgresql-17"])
     machine.add("run")
     assert machine.added == server(17)[1:4]
 
 
 def test_nothing_is_run_on_a_machine_that_has_all_packages(tmp_path) -> None:
-    machine = Machine(tmp_path, 15, PYTHON + server(15))
+    machine = Machine(tmp_path, 15, server(15))
     result = machine.add("run")
     assert (result.returncode, result.stdout, machine.commands) == (0, "", [])
 
 
 def test_without_root_or_sudo_the_missing_packages_are_listed(tmp_path) -> None:
-    result = Machine(tmp_path, 15, PYTHON, sudo=False).add("run")
+    result = Machine(tmp_path, 15, [], sudo=False).add("run")
     assert result.returncode == 2
     assert " ".join(server(15)) in result.stderr
     assert len(result.stderr.splitlines()) == 1
@@ -145,7 +155,7 @@ def test_without_apt_all_that_is_missing_is_named_at_once(tmp_path) -> None:
 
 
 def test_a_postgresql_that_is_too_old_is_refused_before_anything_is_added(tmp_path) -> None:
-    machine = Machine(tmp_path, 14, PYTHON)
+    machine = Machine(tmp_path, 14, [])
     result = machine.add("run")
     assert result.returncode == 2
     assert "PostgreSQL 14" in result.stderr
@@ -155,7 +165,7 @@ def test_a_postgresql_that_is_too_old_is_refused_before_anything_is_added(tmp_pa
 def test_debians_default_cluster_is_suppressed_only_while_the_packages_are_installed(
     tmp_path,
 ) -> None:
-    machine = Machine(tmp_path, 15, [*PYTHON, *SERVICES])
+    machine = Machine(tmp_path, 15, SERVICES)
     machine.add("run")
     kinds = [line.split()[0] for line in machine.commands]
     assert kinds == ["apt-get", "mkdir", "tee", "env", "rm"]
@@ -165,7 +175,7 @@ def test_debians_default_cluster_is_suppressed_only_while_the_packages_are_insta
 @pytest.mark.parametrize("services", [["redis-server"], ["nginx"], SERVICES])
 def test_debians_own_services_are_neither_started_nor_enabled(tmp_path, services) -> None:
     there = [name for name in server(15) if name not in services]
-    machine = Machine(tmp_path, 15, [*PYTHON, *there])
+    machine = Machine(tmp_path, 15, there)
     machine.add("run")
     kinds = [line.split()[0] for line in machine.commands]
     disabled = [f"update-rc.d {service} disable" for service in services]
@@ -179,6 +189,6 @@ def test_debians_own_services_are_neither_started_nor_enabled(tmp_path, services
 
 
 def test_an_existing_postgresql_server_is_left_alone(tmp_path) -> None:
-    machine = Machine(tmp_path, 15, [*PYTHON, "postgresql-15", *SERVICES])
+    machine = Machine(tmp_path, 15, ["postgresql-15", *SERVICES])
     machine.add("run")
     assert [line.split()[0] for line in machine.commands] == ["apt-get", "env"]
