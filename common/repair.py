@@ -68,7 +68,7 @@ def parsed_json(data: bytes) -> tuple[Any, bytes]:
     try:
         value = _repaired_value(json.loads(_json_text(data), strict=False, parse_int=_integer))
         return value, orjson.dumps(value)
-    except (RecursionError, orjson.JSONEncodeError):
+    except RecursionError, orjson.JSONEncodeError:
         raise ValueError("The JSON is nested too deeply.") from None
 
 

@@ -28,9 +28,8 @@ def links_around(
     # Reaching the border from both ends must cost more than the walk, which needs a margin of over
     # half its length. A walk may also leave a circle on its far side, as in core.first_slack.
     margin = (200 + 0.7 * distance) * 1.6**attempt + min(depth, 2 * distance)
-    box = network.eastwards.within(
-        x.min() - margin, y.min() - margin, x.max() + margin, y.max() + margin
-    )
+    bounds = x.min() - margin, y.min() - margin, x.max() + margin, y.max() + margin
+    box = network.eastwards.within(*map(float, bounds))
     squares = (network.x[box] - x[:, None]) ** 2 + (network.y[box] - y[:, None]) ** 2
     return np.sort(box[squares.min(axis=0) <= margin**2])
 

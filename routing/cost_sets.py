@@ -50,7 +50,7 @@ class Key:
         is_dark: bool,
         aversion: float,
         lamps_off: Sequence[str] = (),
-    ) -> "Key":
+    ) -> Key:
         """Return the key without closures. At aversion 0, all hours share one key."""
         if not aversion:
             return cls(city_id, 0, False, 0)
@@ -91,7 +91,8 @@ class CostSets:
     def exact(self, key: Key, links: Numbers) -> Floats:
         """Return the exact costs of some links, from a set if one is ready."""
         if found := self.ready.get(replace(key, closures="")):
-            return np.asarray(found.exact)[links]
+            costs: Floats = np.asarray(found.exact)[links]
+            return costs
         return self._computed(key, links)
 
     def _computed(self, key: Key, links: Numbers | slice) -> Floats:

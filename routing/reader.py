@@ -155,7 +155,7 @@ def _street_keys(edge_ids: Numbers, keyed: bytes) -> StreetKeys:
 
 def _has_same_arcs(network: Network, source: Numbers, target: Numbers, direction: Numbers) -> bool:
     known = network.source, network.target, network.direction
-    return all(map(np.array_equal, known, (source, target, direction)))
+    return all(map(np.array_equal, known, (source, target, direction), strict=False))
 
 
 def _hierarchy(

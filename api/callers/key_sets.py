@@ -84,12 +84,12 @@ class KeySet:
         self._background: set[asyncio.Task[None]] = set()
 
     @classmethod
-    def at(cls, url: str, store: StoredKeys | None = None) -> "KeySet":
+    def at(cls, url: str, store: StoredKeys | None = None) -> KeySet:
         """Create a key set that is fetched from this URL."""
         return cls(url, url, lambda: _document(url), store)
 
     @classmethod
-    def of(cls, issuer: OidcIssuer, store: StoredKeys | None = None) -> "KeySet":
+    def of(cls, issuer: OidcIssuer, store: StoredKeys | None = None) -> KeySet:
         """Create the key set of a configured issuer."""
         name, url = issuer.issuer, issuer.jwks_url
         return cls(name, url or name, lambda: _document(url or _discovered(name)), store)

@@ -121,7 +121,7 @@ class Tokens:
             session_id=claims.get("sid") if issuer is not None else None,
         )
 
-    async def _claims(self, token: str, is_urgent: bool) -> tuple[dict[str, Any], "_Key"]:
+    async def _claims(self, token: str, is_urgent: bool) -> tuple[dict[str, Any], _Key]:
         """Verify a token's signature. Return its claims and the key that verified it."""
         if not token:
             raise invalid("PGRST301", "Empty JWT is sent in Authorization header")
@@ -135,11 +135,11 @@ class Tokens:
             raise unavailable("Cannot reach the token's issuer. Retry later.", "PGRST301") from None
         except jwt.InvalidSignatureError:
             raise _no_key() from None
-        except (jwt.PyJWTError, ValueError):
+        except jwt.PyJWTError, ValueError:
             raise invalid("PGRST301", "JWT cryptographic operation failed") from None
         return _object(payload, "payload"), key
 
-    async def _key(self, token: str, is_urgent: bool) -> "_Key":
+    async def _key(self, token: str, is_urgent: bool) -> _Key:
         """Select the key that must verify this token."""
         head, body, _ = token.split(".")
         header = _object(base64url_decode(head), "header")

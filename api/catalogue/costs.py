@@ -48,7 +48,7 @@ class Cost:
             return text.count("[") if is_geojson else len(text) / _POLYLINE_CHARACTERS
         try:
             return float(value)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             # Assume the largest size, because PostgreSQL may accept a number that Python cannot
             # parse, such as 0x3c.
             return self.largest_size

@@ -63,7 +63,7 @@ class Function:
     """
 
     @classmethod
-    def of_view(cls, row: asyncpg.Record) -> "Function":
+    def of_view(cls, row: asyncpg.Record) -> Function:
         """Describe a view, given its row of the catalogue query."""
         return cls(
             schema=row["schema"],
@@ -83,7 +83,7 @@ class Function:
         )
 
     @classmethod
-    def of(cls, row: asyncpg.Record) -> "Function":
+    def of(cls, row: asyncpg.Record) -> Function:
         """Describe a function, given its row of the catalogue query."""
         parameters = row["parameters"]
         types = {name: kind for name, kind, _, _ in parameters if name}
@@ -214,7 +214,7 @@ class Endpoint:
     """
 
     @classmethod
-    def of(cls, name: str, functions: Iterable[Function], row: Mapping[str, Any]) -> "Endpoint":
+    def of(cls, name: str, functions: Iterable[Function], row: Mapping[str, Any]) -> Endpoint:
         """Build an endpoint from its overloads and the catalogue row of any one of them."""
         found = tuple(functions)
         is_volatile = any(function.is_volatile for function in found)

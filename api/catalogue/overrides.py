@@ -17,7 +17,7 @@ def own_headers(text: str) -> Headers:
     """Parse `response.headers`: a JSON array of objects with one key each."""
     try:
         return [header(*pair) for entry in orjson.loads(text) for pair in entry.items()]
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         raise RequestError(
             500,
             "PGRST111",

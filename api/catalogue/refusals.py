@@ -164,7 +164,7 @@ def _custom_error(error: asyncpg.PostgresError) -> RequestError:
         return _unparsed(f"Invalid JSON value for DETAIL: '{error.detail}'", _DETAIL)
     try:
         extra = dict(header(*pair) for pair in headers.items())
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return _unparsed(f"Invalid JSON value for DETAIL: '{error.detail}'", _DETAIL)
     texts = {name.decode(): value.decode("latin-1") for name, value in extra.items()}
     details, hint = body.get("details"), body.get("hint")

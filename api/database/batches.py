@@ -9,7 +9,6 @@ import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from api.database.gate import Gate
 from api.database.outages import MAX_WAIT
@@ -27,18 +26,15 @@ _LINGER = 0.01
 _IN_FLIGHT = 2
 _MOST_WAITING = 4096  # the maximum number of queued writes; further writes get 503
 
-Item = TypeVar("Item")
-Answer = TypeVar("Answer")
-
 
 @dataclass(slots=True)
-class _Write(Generic[Item, Answer]):
+class _Write[Item, Answer]:
     item: Item
     since: float
-    answer: "asyncio.Future[Answer]"
+    answer: asyncio.Future[Answer]
 
 
-class Batches(Generic[Item, Answer]):
+class Batches[Item, Answer]:
     """Collects writes and passes them to `store` in batches."""
 
     def __init__(self, store: Callable[[list[Item]], Awaitable[Sequence[Answer]]]) -> None:
@@ -102,7 +98,7 @@ class Batches(Generic[Item, Answer]):
         self._linger = None
         self._send()
 
-    def _on_stored(self, task: "asyncio.Task[None]") -> None:
+    def _on_stored(self, task: asyncio.Task[None]) -> None:
         self._storing.discard(task)
         self._send()
 

@@ -23,7 +23,7 @@ class Position:
     lsn: int
 
     @classmethod
-    def of(cls, token: str) -> "Position":
+    def of(cls, token: str) -> Position:
         """Parse a consistency token, which is a WAL position as clients receive it and send it back
         in the X-Consistency-Token header.
 
@@ -39,7 +39,7 @@ class Position:
         """Format the position as a consistency token."""
         return f"{self.timeline}-{self.lsn >> 32:X}/{self.lsn & 0xFFFFFFFF:X}"
 
-    def covers(self, other: "Position") -> bool:
+    def covers(self, other: Position) -> bool:
         """Return whether a server at this position has everything that was written up to `other`.
 
         A server on an older timeline than `other` never does, even with a higher LSN, because its

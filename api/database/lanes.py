@@ -125,13 +125,13 @@ class Lanes:
             while lane:
                 self._refuse(lane.popleft(), error)
 
-    def _expire(self, place: "asyncio.Future[None]", lane: "deque[asyncio.Future[None]]") -> None:
+    def _expire(self, place: asyncio.Future[None], lane: deque[asyncio.Future[None]]) -> None:
         if place in lane:
             lane.remove(place)
             self._refuse(place, _busy())
 
     @staticmethod
-    def _refuse(place: "asyncio.Future[None]", error: Exception) -> None:
+    def _refuse(place: asyncio.Future[None], error: Exception) -> None:
         if not place.done():
             place.set_exception(error)
 

@@ -279,5 +279,5 @@ class Monitor:
         self._changed()
 
 
-def _not_cancelled(waiting: "list[asyncio.Future[Position]]") -> "list[asyncio.Future[Position]]":
+def _not_cancelled(waiting: list[asyncio.Future[Position]]) -> list[asyncio.Future[Position]]:
     return [shared for shared in waiting if not shared.done()]

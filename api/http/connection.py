@@ -51,7 +51,7 @@ class _RejectedError(Exception):
 class _LingeringTransport:
     """A transport wrapper whose `close` gives the client time to read the response."""
 
-    def __init__(self, connection: "Connection", transport: Any) -> None:
+    def __init__(self, connection: Connection, transport: Any) -> None:
         self.write = transport.write
         self.is_closing = transport.is_closing
         self.close = connection.end
@@ -78,7 +78,7 @@ class Connection(HttpToolsProtocol):
         if len(self.connections) > self.traffic.limit:
             self._send(unavailable("The server has too many connections. Retry later.", "PGRST003"))
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
         """Feed the parser, and reject a malformed or oversized request."""
         if self._state != "open":
             return

@@ -26,7 +26,7 @@ class Trace(NamedTuple):
     """The `traceparent` header, which is passed unchanged to the services that we call."""
 
     @classmethod
-    def of(cls, received: Mapping[bytes, bytes]) -> "Trace":
+    def of(cls, received: Mapping[bytes, bytes]) -> Trace:
         """Take the ids from the request headers, or generate them (which costs 1 µs)."""
         parent = received.get(b"traceparent")
         known = _TRACEPARENT.fullmatch(parent) if parent else None

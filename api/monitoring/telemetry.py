@@ -65,7 +65,7 @@ class Traced:
             span.set_attribute("http.route", route)
 
 
-def _flushing(tracer: "Tracer", send: Send) -> Send:
+def _flushing(tracer: Tracer, send: Send) -> Send:
     """Wrap `send` to flush the remaining spans on shutdown."""
 
     async def flushing(message: Message) -> None:
@@ -77,7 +77,7 @@ def _flushing(tracer: "Tracer", send: Send) -> Send:
 
 
 def _traced(
-    tracer: "Tracer", name: str, run: Callable[..., Awaitable[Any]]
+    tracer: Tracer, name: str, run: Callable[..., Awaitable[Any]]
 ) -> Callable[..., Awaitable[Any]]:
     @wraps(run)
     async def traced(statement: str, *arguments: Any, **options: Any) -> Any:

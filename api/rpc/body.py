@@ -3,7 +3,7 @@
 import asyncio
 import zlib
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import orjson
 from starlette.types import Receive
@@ -25,8 +25,6 @@ _LARGE = 64 * 1024
 JSON_TYPE = b"application/json"
 FORM = b"application/x-www-form-urlencoded"
 JSON_HINT = "To send JSON, set the header Content-Type: application/json."
-
-_Parsed = TypeVar("_Parsed")
 
 
 async def json_body(received: dict[bytes, bytes], receive: Receive, contents: Contents) -> bytes:
@@ -97,7 +95,7 @@ def json_value(body: bytes, contents: Contents) -> tuple[Any, bytes]:
     return value, text
 
 
-async def parse_aside(parse: Callable[..., _Parsed], body: bytes, *more: object) -> _Parsed:
+async def parse_aside[Parsed](parse: Callable[..., Parsed], body: bytes, *more: object) -> Parsed:
     """Return `parse(body, *more)`, from a thread if the body is large.
 
     Two megabytes of tiny values can take a second, for which a call for help must not wait.

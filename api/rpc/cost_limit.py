@@ -83,12 +83,12 @@ class _Size:
     optional: int = 0
     anchors: int = 0
 
-    def __add__(self, other: "_Size") -> "_Size":
+    def __add__(self, other: _Size) -> _Size:
         return _Size(
             self.atoms + other.atoms, self.optional + other.optional, self.anchors + other.anchors
         )
 
-    def __mul__(self, times: int) -> "_Size":
+    def __mul__(self, times: int) -> _Size:
         return _Size(self.atoms * times, self.optional * times, self.anchors * times)
 
 

@@ -33,7 +33,7 @@ class Exchange:
     """Seconds that the call may take, even if the caller's role has a shorter timeout."""
 
     @classmethod
-    def of(cls, request: Request) -> "Exchange":
+    def of(cls, request: Request) -> Exchange:
         """Take the parts of a request that the stages need."""
         scope, running = request.scope, request.state.call
         return cls(

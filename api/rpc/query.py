@@ -7,13 +7,12 @@ exist, and infers each literal's type from its column. `cost_limit` counts whate
 
 import re
 from collections.abc import Callable
-from typing import NoReturn, TypeVar
+from typing import NoReturn
 
 from api.catalogue.sql import literal, quoted
 from api.rpc.cost_limit import CostLimit
 from api.shared.errors import RequestError
 
-_Found = TypeVar("_Found")
 # The maximum depth of a JSON path, and of filters such as and(or(...)). It is far below the
 # recursion limits of Python and PostgreSQL.
 _DEPTH_LIMIT = 64
@@ -83,7 +82,7 @@ class _Scanner:
         self._what = what
         self._at = 0
 
-    def take(self, pattern: "re.Pattern[str]") -> "re.Match[str] | None":
+    def take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
         """Consume and return a match at the current position, or return None."""
         found = pattern.match(self._text, self._at)
         if found is not None:
@@ -152,14 +151,14 @@ class _Scanner:
                 sql += f"{arrow[0]}{literal(name)}"
         return sql, name
 
-    def listed(self, read: Callable[[], _Found]) -> list[_Found]:
+    def listed[Found](self, read: Callable[[], Found]) -> list[Found]:
         """Read a comma-separated list, calling `read` for each item."""
         found = [read()]
         while self.skip(","):
             found.append(read())
         return found
 
-    def all(self, read: Callable[[], _Found]) -> list[_Found]:
+    def all[Found](self, read: Callable[[], Found]) -> list[Found]:
         """Read a comma-separated list that must extend to the end of the text."""
         found = self.listed(read)
         self.end('"," or end of input')

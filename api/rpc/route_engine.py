@@ -193,7 +193,7 @@ class RouteEngine:
             self._idle.append(line)
         return found
 
-    async def _connect(self) -> "_Connection":
+    async def _connect(self) -> _Connection:
         loop = asyncio.get_running_loop()
         return (await loop.create_unix_connection(_Connection, str(self._path)))[1]
 
@@ -279,6 +279,6 @@ class _Connection(asyncio.Protocol):
             self._resolve(self._waiting.popleft(), _UNKNOWN)
 
     @staticmethod
-    def _resolve(answer: "asyncio.Future[bytes]", value: bytes) -> None:
+    def _resolve(answer: asyncio.Future[bytes], value: bytes) -> None:
         if not answer.done():  # the request may have been cancelled
             answer.set_result(value)

@@ -85,7 +85,7 @@ class Access:
             raise ClosedError(BAD_TOKEN, error.body["message"]) from None
         try:
             user_id = str(UUID(caller.user_id))
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             user_id = None
         if caller.role != ROLE or user_id is None:
             raise ClosedError(NOT_ALLOWED)

@@ -55,7 +55,7 @@ class Connection(WSListener):
         self,
         live: FanOut,
         recorder: Points,
-        connections: set["Connection"],
+        connections: set[Connection],
         authorization: bytes,
         now: float,
     ) -> None:
@@ -260,7 +260,7 @@ class Connection(WSListener):
         except ClosedError as refusal:
             self.close(refusal.code, refusal.reason)
             return
-        except (RequestError, asyncpg.PostgresError, OSError):
+        except RequestError, asyncpg.PostgresError, OSError:
             self.close(codes.TOO_SLOW, "Could not check the token. Reconnect after a pause.")
             return
         if self._closing_at:
@@ -286,7 +286,7 @@ class Connection(WSListener):
             self.guest = await self._live.access.guest(self._authorization)
         except ClosedError as refusal:
             self.close(refusal.code, refusal.reason)
-        except (RequestError, asyncpg.PostgresError, OSError):
+        except RequestError, asyncpg.PostgresError, OSError:
             pass  # The token cannot be verified now. Retry in a second.
         await self._answer_all()
 

@@ -64,7 +64,7 @@ class Subscription:
     """A watcher's subscription to a topic, with the last sequence numbers sent."""
 
     watcher: Watcher
-    topic: "Topic"
+    topic: Topic
     seq: int
     state_seq: int = 0
     grid: float = 0.0

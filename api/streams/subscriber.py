@@ -162,7 +162,7 @@ class Subscriber:
                 if at is not None and at.name == node.name:
                     self._subscribe(channel)
 
-    def _push(self, reader: "_Reader", found: Any) -> None:
+    def _push(self, reader: _Reader, found: Any) -> None:
         """Handle a reply or message from a node."""
         if not isinstance(found, list):
             if isinstance(found, hiredis.ReplyError):
@@ -171,9 +171,9 @@ class Subscriber:
                 # node.
                 self._redis.request_check()
             return
-        kind, channel, what = found if len(found) == 3 else (*found, None)
+        kind, channel = found[:2]
         if kind == b"smessage":
-            self._on_message(channel, what)
+            self._on_message(channel, found[2])
             return
         if self._reader_of.get(channel) is not reader:
             return
@@ -189,7 +189,7 @@ class Subscriber:
 class _Reader(asyncio.Protocol):
     """A pub/sub connection to one Redis node."""
 
-    def __init__(self, name: str, push: Callable[["_Reader", Any], None]) -> None:
+    def __init__(self, name: str, push: Callable[[_Reader, Any], None]) -> None:
         self.name = name
         self.is_closed = False
         self._push = push

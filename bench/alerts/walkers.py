@@ -47,7 +47,7 @@ async def main(rate: float, urls: list[str]) -> dict[str, float]:
             async with client.post(url, json=body, headers=headers) as answer:
                 answer.raise_for_status()
                 await answer.read()
-        except (aiohttp.ClientError, TimeoutError):
+        except aiohttp.ClientError, TimeoutError:
             found["failed"] += 1
         else:
             found["stored"] += _POINTS

@@ -82,7 +82,7 @@ class _Connection(asyncio.Protocol):
         self._has_retry_after = False
         self.requests = 0
 
-    def send(self, request: bytes) -> "asyncio.Future[Response]":
+    def send(self, request: bytes) -> asyncio.Future[Response]:
         self.requests += 1
         self._body, self._has_retry_after = b"", False
         self._response = asyncio.get_running_loop().create_future()

@@ -88,7 +88,7 @@ class Crowd:
         self._walking: dict[Walk, asyncio.Task[object]] = {}
         self._exit = ExitStack()
 
-    async def __aenter__(self) -> "Crowd":
+    async def __aenter__(self) -> Crowd:
         """Start the tasks that schedule calls. They send nothing until `resize` adds users."""
         mix = self._mix
         streams: list[tuple[Callable[[], float], Callable[[float], Coroutine[Any, Any, None]]]] = [
@@ -152,7 +152,7 @@ class Crowd:
         await asyncio.gather(*(join() for _ in range(_JOINING_AT_ONCE)))
         return surplus
 
-    def _start(self, work: Coroutine[Any, Any, object]) -> "asyncio.Task[object]":
+    def _start(self, work: Coroutine[Any, Any, object]) -> asyncio.Task[object]:
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)

@@ -47,7 +47,7 @@ class Walk:
     seconds: float
     is_watched: bool
     journey_id: str
-    watchers: list["Watcher"] = field(default_factory=list)
+    watchers: list[Watcher] = field(default_factory=list)
 
     def arguments(self, at: float) -> dict[str, Any]:
         lon, lat = self.place(at)

@@ -85,7 +85,7 @@ class Probes:
             process.terminate()
             process.join()
 
-    def _main(self, calls: "multiprocessing.Queue[Call]") -> None:
+    def _main(self, calls: multiprocessing.Queue[Call]) -> None:
         uvloop.run(self._arrive(calls.put))
 
     async def _arrive(self, note: Callable[[Call], None]) -> None:

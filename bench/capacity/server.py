@@ -108,7 +108,7 @@ class OneServer:
         settings.cache_clear()
 
     @contextmanager
-    def running(self) -> Iterator["subprocess.Popen[bytes]"]:
+    def running(self) -> Iterator[subprocess.Popen[bytes]]:
         """Run the whole server, after migrating its database if the code is newer.
 
         Yield the process of the SMS provider's stand-in.

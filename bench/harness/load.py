@@ -18,10 +18,10 @@ class Load:
 
     request: Callable[[int], bytes]
     count: int
-    numbers: "itertools.count[int]" = field(default_factory=itertools.count)
+    numbers: itertools.count[int] = field(default_factory=itertools.count)
     answered: int = 0
     latencies: list[float] = field(default_factory=list)
-    finished: "asyncio.Future[None]" = field(
+    finished: asyncio.Future[None] = field(
         default_factory=lambda: asyncio.get_running_loop().create_future()
     )
 

@@ -29,7 +29,7 @@ class Cores:
     rest: set[int]
 
     @classmethod
-    def of_this_machine(cls, cores: Sequence[int]) -> "Cores":
+    def of_this_machine(cls, cores: Sequence[int]) -> Cores:
         """Divide up the cores that this process may use."""
         assert len(cores) >= 2, "the measurement needs two cores"
         if len(cores) < 4:

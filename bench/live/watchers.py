@@ -28,7 +28,7 @@ _SEQ = b'"seq":'
 class Arrived:
     """The totals of all connections of this process."""
 
-    delays: "array[int]"
+    delays: array[int]
     """The latency of each message, in µs."""
     closed: int = 0
 

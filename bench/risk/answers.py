@@ -77,4 +77,4 @@ def walks_of(found: Sequence[Answer], city: City) -> list[Walks]:
         shapes = [shapely.geometry.shape(each["features"][index]["geometry"]) for each in found]
         return projected(shapes, city.srid)
 
-    return list(map(Walks, lines(0), lines(-1)))
+    return list(map(Walks, lines(0), lines(-1), strict=False))

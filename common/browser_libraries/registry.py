@@ -68,7 +68,7 @@ def _configuration() -> dict[str, str]:
 def _npmrc(file: str) -> dict[str, str]:
     try:
         text = Path(file).expanduser().read_text(errors="replace")
-    except (OSError, RuntimeError):  # RuntimeError means that the user has no home folder.
+    except OSError, RuntimeError:  # RuntimeError means that the user has no home folder.
         return {}
     text = re.sub(r"\$\{(\w+)\??\}", lambda found: os.environ.get(found[1], ""), text)
     pairs = (re.sub(r"(^|\s)[;#].*", "", line).partition("=") for line in text.splitlines())
@@ -131,7 +131,7 @@ def _receive_with_retries(config: Mapping[str, str], request: Request) -> bytes:
             if error.code < 500 and error.code not in (408, 429):
                 raise
             error.close()
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             pass
         time.sleep(pause)
     return _receive(opener, request)

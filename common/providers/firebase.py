@@ -59,7 +59,7 @@ def read_account(path: Path) -> Account:
         raise KeyFileError(
             f"SAFEROUTE_FCM_SERVICE_ACCOUNT cannot be read: {error.strerror}"
         ) from None
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         key = None
     if not isinstance(key, RSAPrivateKey):
         raise KeyFileError("SAFEROUTE_FCM_SERVICE_ACCOUNT is not a service account's key file")

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cache, partial
 from pathlib import Path
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from pydantic import SecretStr, ValidationError, field_validator
 
@@ -42,9 +42,6 @@ class MailServer(Section):
         if url.get_secret_value().partition("://")[0] not in smtp.SCHEMES:
             raise ValueError("write an address as smtp+starttls://user:password@host:587")
         return url
-
-
-T = TypeVar("T", bound=Gateway | Twilio | MailServer)
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +132,7 @@ def _sms_entry(entry: Mapping[str, Any]) -> Gateway | Twilio:
     return Gateway.model_validate(with_preset(entry))
 
 
-def _entries(
+def _entries[T: Gateway | Twilio | MailServer](
     document: Mapping[str, Any],
     channel: str,
     parse: Callable[[Mapping[str, Any]], T],

@@ -47,6 +47,6 @@ def _until(moment: str, sent_at: str) -> float | None:
     """
     try:
         wait = parsedate_to_datetime(moment) - parsedate_to_datetime(sent_at)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return max(wait.total_seconds(), 0.0)

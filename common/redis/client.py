@@ -168,7 +168,7 @@ class Redis(RedisCluster):
         nodes = self.nodes_manager.slots_cache.get(self.keyslot(key))
         return nodes[0] if nodes and nodes[0].name not in self._problems else None
 
-    async def initialize(self, *args: Any, **options: Any) -> "Redis":
+    async def initialize(self, *args: Any, **options: Any) -> Redis:
         """Initialize the client, unless the topology is already known.
 
         redis-py calls this method again after each failure. Initializing again each time would
@@ -300,7 +300,7 @@ class Redis(RedisCluster):
     async def _check_cluster(self) -> None:
         """Refresh the topology and ping every master."""
         try:
-            await self._refresh_topology()
+            await self._follow_slots()
         except CHECK_ERRORS as error:
             self._record_problem(_CLUSTER, describe(error.__cause__ or error))
         else:
@@ -314,7 +314,7 @@ class Redis(RedisCluster):
         await asyncio.gather(*(self._probe(node) for node in masters))
         self._is_known = bool(masters and self.commands_parser.commands)
 
-    async def _refresh_topology(self) -> None:
+    async def _follow_slots(self) -> None:
         """Query which master owns which slots, and reload redis-py's slot map if that has changed.
 
         We avoid needless reloads, because redis-py reconnects to the nodes during a reload.

@@ -2,19 +2,17 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from redis.asyncio.cluster import ClusterNode
 
 from common.redis.client import Redis
 from common.settings import Settings
 
-Reply = TypeVar("Reply")
 _TIMEOUT_S = 4
 """Longer than that of ordinary requests, so that a slow Redis is not reported as unreachable."""
 
 
-async def ask_every_node(
+async def ask_every_node[Reply](
     values: Settings, ask: Callable[[ClusterNode], Awaitable[Reply]]
 ) -> dict[str, Reply]:
     """Return the replies by the nodes' names. All are asked at once, so timeouts do not add up."""

@@ -32,7 +32,7 @@ class RedisUrl:
     authority: Path | None
 
     @classmethod
-    def parse(cls, text: str) -> "RedisUrl":
+    def parse(cls, text: str) -> RedisUrl:
         """Parse a URL in redis-py's format. Raises ValueError, whose message never shows the
         password.
         """

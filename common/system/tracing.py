@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 _LOG = logging.getLogger("saferoute.tracing")
 
 
-def start(service: str, endpoint: str | None) -> "Tracer | None":
+def start(service: str, endpoint: str | None) -> Tracer | None:
     """Return a tracer, or None if there is no `endpoint` or OpenTelemetry cannot be started."""
     if not endpoint:
         return None

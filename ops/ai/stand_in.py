@@ -140,7 +140,7 @@ class StandIn:
     async def _add_fault(self, request: Request) -> Response:
         try:
             fault = _Fault(**await request.json())
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             fault = _Fault("")
         if fault.kind not in CALL_FAULTS | BATCH_FAULTS:
             return JSONResponse({"kind": CALL_FAULTS | BATCH_FAULTS, "times": 1, "seconds": 1}, 400)

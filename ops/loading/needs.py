@@ -51,7 +51,7 @@ class Needs:
     cpu_s: float
     download: float = 0
 
-    def without_writing(self) -> "Needs":
+    def without_writing(self) -> Needs:
         """Return the needs of a run that stores nothing."""
         return replace(self, tables=0, transient=0)
 

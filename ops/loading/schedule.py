@@ -122,7 +122,7 @@ class Calendar:
             return _combine(rules, yesterday, today)
 
         matches = list(zip(*map(self._matches, rules), strict=True))
-        return list(map(day, matches, matches[1:]))
+        return list(map(day, matches, matches[1:], strict=False))
 
     def _matches(self, rule: Rule) -> list[int | None]:
         if re.search(_SUN, rule.times):

@@ -130,7 +130,7 @@ def find_k6() -> str:
 
 
 @contextmanager
-def _k6(folder: Path) -> Iterator["subprocess.Popen[bytes]"]:
+def _k6(folder: Path) -> Iterator[subprocess.Popen[bytes]]:
     """Run k6 with the settings in `folder`. Its usage reports and downloads are turned off."""
     command: list[str | Path] = [
         *(find_k6(), "run", "--quiet", "--no-color", "--address", "", "--no-usage-report"),
@@ -147,7 +147,7 @@ def _k6(folder: Path) -> Iterator["subprocess.Popen[bytes]"]:
             process.terminate()
 
 
-def _wait(process: "subprocess.Popen[bytes]", until: float) -> None:
+def _wait(process: subprocess.Popen[bytes], until: float) -> None:
     """Wait until the Unix time `until`, or until k6 exits."""
     try:
         process.wait(max(0, until - time.time()))

@@ -50,7 +50,7 @@ class Range:
     high: float
 
     @property
-    def only(self) -> "Range":
+    def only(self) -> Range:
         """This range's three numbers as a `Range`, without the fields that a subclass adds."""
         return Range(self.low, self.likely, self.high)
 
@@ -184,7 +184,7 @@ class Model:
             )
         return {each.item: each for each in self.prices if each.provider in (provider, "*")}
 
-    def in_shape(self, shape: Shape) -> "Model":
+    def in_shape(self, shape: Shape) -> Model:
         """Return a copy of the model with the formulas and limits of this deployment shape."""
         quantities = (
             replace(each, formula=shape.formulas.get(name, each.formula))

@@ -25,7 +25,7 @@ def commit() -> str:
     try:
         head = git("rev-parse", "--short=12", "HEAD")
         changed = git("status", "--porcelain", "--untracked-files=no", "--", "api", "common", "sql")
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return UNKNOWN
     return head + ("+" if changed else "")
 

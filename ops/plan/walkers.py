@@ -115,7 +115,7 @@ class Walkers:
     """The positions (longitude, latitude) along all routes, one route after the other."""
     trips: Sequence[Trip]
 
-    def under_way(self, connection: psycopg.Connection, count: int) -> "Walkers":
+    def under_way(self, connection: psycopg.Connection, count: int) -> Walkers:
         """Make `count` of the walks active: the workers check only these, and not the others.
 
         The drills of an earlier load are cancelled. Return the walks for which the load generator

@@ -35,11 +35,11 @@ class Counts:
         """The number of processes that share SAFEROUTE_DATABASE_CONNECTIONS."""
         return self.api + self.live
 
-    def at_least(self, least: "Counts") -> "Counts":
+    def at_least(self, least: Counts) -> Counts:
         """Return the larger count of each kind."""
         return Counts(**{kind: max(n, getattr(least, kind)) for kind, n in asdict(self).items()})
 
-    def overruled(self, given: Mapping[str, int]) -> "Counts":
+    def overruled(self, given: Mapping[str, int]) -> Counts:
         """Return these counts with the operator's in their place, or raise ValueError."""
         for kind, count in given.items():
             if kind not in asdict(self):
@@ -48,7 +48,7 @@ class Counts:
                 raise ValueError(f"{kind} is {count}, but must be from 1 to {MOST}.")
         return replace(self, **given)
 
-    def with_setting(self, text: str) -> "Counts":
+    def with_setting(self, text: str) -> Counts:
         """Apply a value of SAFEROUTE_PROCESSES, or raise OperatorError."""
         pair = re.compile(r"(\w+) *= *([0-9]{1,9})\b")
         given = {kind: int(count) for kind, count in pair.findall(text.lower())}

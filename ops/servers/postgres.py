@@ -211,7 +211,7 @@ class Server:
 
     def create_standby(
         self,
-        primary: "Server",
+        primary: Server,
         password: str,
         name: str,
         options: Mapping[str, str],

@@ -54,7 +54,7 @@ def as_user(user: str, capabilities: Sequence[str], *options: str) -> list[str]:
     ]
 
 
-def _reason(process: "subprocess.CompletedProcess[str]") -> str:
+def _reason(process: subprocess.CompletedProcess[str]) -> str:
     """Return the likely reason for a failure: the first line of stderr, or else the last line of
     stdout, or else the exit code.
     """

@@ -143,7 +143,7 @@ class RedisNode:
             return False
         return True
 
-    def _set(self, client: "redis.Redis", name: str, value: str) -> None:
+    def _set(self, client: redis.Redis, name: str, value: str) -> None:
         from redis import ResponseError
 
         try:
@@ -238,7 +238,7 @@ class RedisNode:
                 client.flushall()
             client.execute_command("CLUSTER RESET", "HARD")
 
-    def connect(self, password: str) -> "redis.Redis":
+    def connect(self, password: str) -> redis.Redis:
         """Return a client for this node only."""
         import redis
 

@@ -24,7 +24,7 @@ class Machine:
     cores: int = 2
 
     @property
-    def shared(self) -> "Machine":
+    def shared(self) -> Machine:
         """The part of the machine that PostgreSQL may count on if it is somebody's workstation."""
         return Machine(min(self.memory_mb, 4096), min(self.disk_mb, 48 * 1024))
 

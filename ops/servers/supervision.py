@@ -104,7 +104,7 @@ class Supervisor:
         """Whether supervisord responds."""
         try:
             self._call("getState")
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return False
         return True
 

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
 import typer
@@ -46,8 +46,6 @@ from pg_stat_replication inner join ops.standbys() using (pid)
 where replay_lag > make_interval(secs => %s) and application_name <> all(%s)
 order by replay_lag desc limit 1
 """
-
-Outcome = TypeVar("Outcome")
 
 
 @dataclass(frozen=True)
@@ -148,7 +146,7 @@ def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
     return connection
 
 
-def with_lock_retries(
+def with_lock_retries[Outcome](
     connection: psycopg.Connection,
     what: str,
     action: Callable[[], Outcome],

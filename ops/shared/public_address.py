@@ -33,7 +33,7 @@ def write(connection: psycopg.Connection) -> str | None:
     try:
         with connection.transaction():
             row = connection.execute(_WRITE, parameters).fetchone()
-    except (psycopg.errors.CheckViolation, psycopg.errors.UndefinedTable):
+    except psycopg.errors.CheckViolation, psycopg.errors.UndefinedTable:
         # SAFEROUTE_ISSUER is not a URL, or the database is too old to have `core.site`.
         return None
     return str(row[0]) if row else None

@@ -58,7 +58,7 @@ class Case:
     expect: Mapping[str, Any]
 
     @classmethod
-    def of(cls, line: str) -> "Case":
+    def of(cls, line: str) -> Case:
         read = json.loads(line)
         difference = DIFFERENCES.get(read["id"])
         expect = {**read["expect"], **(difference.expect if difference else {})}

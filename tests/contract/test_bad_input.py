@@ -158,7 +158,7 @@ def rows(database: psycopg.Connection, api: Api) -> Rows:
 
 
 def assert_writes_nothing_if_refused(
-    client: httpx.Client, rows: "Rows", path: str, body: str
+    client: httpx.Client, rows: Rows, path: str, body: str
 ) -> None:
     """Post the body, and assert that a rejected request changed no table's row count.
 

@@ -51,14 +51,14 @@ class Callers:
 
     def post(
         self, name: str, body: object, headers: dict[str, str] | None = None
-    ) -> "Future[httpx.Response]":
+    ) -> Future[httpx.Response]:
         return self._pool.submit(self.client.post, f"/rpc/{name}", json=body, headers=headers)
 
-    def order(self, item: str) -> "Future[httpx.Response]":
+    def order(self, item: str) -> Future[httpx.Response]:
         key = {"Idempotency-Key": str(uuid.uuid4())}
         return self.post("place_order", {"item": item}, bearer(sub=str(uuid.uuid4())) | key)
 
-    def help(self, alert_id: uuid.UUID, person: str) -> "Future[httpx.Response]":
+    def help(self, alert_id: uuid.UUID, person: str) -> Future[httpx.Response]:
         return self.post("raise_sos", {"alert_id": str(alert_id)}, bearer(sub=person))
 
     def under_way(self, count: int) -> None:

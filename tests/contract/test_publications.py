@@ -64,7 +64,7 @@ def publishing_api(functions: None, primary: Primary, redis_cluster: TestCluster
 class Watcher:
     """A subscriber to one topic."""
 
-    def __init__(self, client: "redis.Redis[bytes]", topic: str) -> None:
+    def __init__(self, client: redis.Redis[bytes], topic: str) -> None:
         self._pubsub = client.pubsub()
         self._pubsub.ssubscribe(channel(topic))
         assert self._pubsub.get_message(timeout=MAX_WAIT_S) is not None
@@ -75,7 +75,7 @@ class Watcher:
 
 
 @contextmanager
-def watching(cluster: TestCluster, topic: str) -> Iterator[tuple[Watcher, "redis.Redis[bytes]"]]:
+def watching(cluster: TestCluster, topic: str) -> Iterator[tuple[Watcher, redis.Redis[bytes]]]:
     with cluster.master_of(channel(topic)).connect(cluster.password) as client:
         yield Watcher(client, topic), client
 

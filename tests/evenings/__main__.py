@@ -64,7 +64,9 @@ def _run(primary: Primary, seeds: range, log: Path) -> bool:
     log.touch()
     left, cores = sorted(set(seeds) - set(_results(log, seeds))), len(os.sched_getaffinity(0))
     players = [
-        multiprocessing.get_context("fork").Process(target=_play, args=(primary, left[n::cores], log), daemon=True)
+        multiprocessing.get_context("fork").Process(
+            target=_play, args=(primary, left[n::cores], log), daemon=True
+        )
         for n in range(cores)
     ]
     for player in players:

@@ -46,7 +46,7 @@ class Client:
         self.is_over = asyncio.Event()
         self._http = httpx.AsyncClient(base_url=plan.public, timeout=TRY_S)
 
-    async def call(self, kind: str, key: str, request: Callable[[], httpx.Request]) -> "Answer":
+    async def call(self, kind: str, key: str, request: Callable[[], httpx.Request]) -> Answer:
         """Retry a call until it gets a response that is not retryable."""
         deadline = time.monotonic() + MAX_WAIT_S
         while True:
@@ -55,7 +55,7 @@ class Client:
                 return answer
             await asyncio.sleep(random.uniform(0.05, 0.3))
 
-    async def _try(self, kind: str, key: str, request: httpx.Request) -> "Answer":
+    async def _try(self, kind: str, key: str, request: httpx.Request) -> Answer:
         sent = {"sent": value} if (value := request.headers.get(TOKEN)) else {}
         number = self.journal.began(kind, key, **sent)
         try:
@@ -71,7 +71,7 @@ class Client:
         self.journal.ended(number, REFUSED, status=status, code=code)
         return Answer(number, None, is_final=status not in BUSY)
 
-    def acknowledged(self, answer: "Answer", **more: Any) -> None:
+    def acknowledged(self, answer: Answer, **more: Any) -> None:
         """Record a successful response and its details."""
         if answer.response is None:
             return
@@ -108,7 +108,7 @@ def error_code(response: httpx.Response) -> str | None:
     """Return the error code in a response's body."""
     try:
         return str(response.json()["code"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None
 
 
@@ -224,7 +224,7 @@ async def write_directly(client: Client, number: int) -> None:
     await _closed(connection)
 
 
-async def _closed(connection: "psycopg.AsyncConnection[Any] | None") -> None:
+async def _closed(connection: psycopg.AsyncConnection[Any] | None) -> None:
     """Close a connection whose server may be down."""
     if connection is not None:
         with contextlib.suppress(psycopg.Error, TimeoutError):

@@ -106,7 +106,7 @@ class Scene:
             db.execute("checkpoint")
 
     @contextmanager
-    def load(self, name: str, pause_s: float = Plan.pause_s) -> Iterator["Load"]:
+    def load(self, name: str, pause_s: float = Plan.pause_s) -> Iterator[Load]:
         """Run clients against the platform for the duration of the block.
 
         The block starts once each kind of call has succeeded. Afterwards this waits for the cluster
@@ -139,7 +139,7 @@ class Scene:
                 raise
             self._judge(name, load, earlier, concerns)
 
-    def _judge(self, name: str, load: "Load", earlier: set[str], concerns: set[str]) -> None:
+    def _judge(self, name: str, load: Load, earlier: set[str], concerns: set[str]) -> None:
         undone = time.monotonic()
         self.wait_until_whole()
         whole_s = time.monotonic() - undone

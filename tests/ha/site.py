@@ -34,7 +34,7 @@ class Site:
     """A running pair of gateways with their stand-in hosts."""
 
     cluster: Cluster
-    _hosts: dict[str, "subprocess.Popen[str]"] = field(default_factory=dict)
+    _hosts: dict[str, subprocess.Popen[str]] = field(default_factory=dict)
 
     @property
     def inventory(self) -> Inventory:

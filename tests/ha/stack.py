@@ -34,7 +34,7 @@ class Process:
     environment: Mapping[str, str]
     log: Path
     is_ready: Callable[[], bool] = lambda: True
-    running: "subprocess.Popen[bytes] | None" = None
+    running: subprocess.Popen[bytes] | None = None
 
     def start(self) -> None:
         """Start the process without waiting for it."""

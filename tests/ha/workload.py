@@ -59,7 +59,7 @@ class Plan:
         path.write_text(json.dumps(asdict(self)))
 
     @classmethod
-    def of(cls, folder: Path) -> "Plan":
+    def of(cls, folder: Path) -> Plan:
         return cls(**json.loads((folder / "plan.json").read_text()))
 
 
@@ -73,7 +73,7 @@ class Workload:
         self._reader = Reader(folder)
         self._processes: list[subprocess.Popen[bytes]] = []
 
-    def __enter__(self) -> "Workload":
+    def __enter__(self) -> Workload:
         self._plan.write(self._folder)
         authority = self._plan.authority
         trusted = {"SSL_CERT_FILE": authority} if authority else {}

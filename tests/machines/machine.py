@@ -31,7 +31,7 @@ class Machine:
     root: Path
     options: tuple[str, ...] = ()
     """Extra options for systemd-nspawn."""
-    _container: "subprocess.Popen[bytes] | None" = field(default=None, repr=False)
+    _container: subprocess.Popen[bytes] | None = field(default=None, repr=False)
 
     def boot(self) -> None:
         """Start the machine, and wait until systemd has started all enabled units."""

@@ -41,7 +41,9 @@ class Image:
     """One stage of the build."""
 
     system: Chroot
-    variables: dict = field(default_factory=lambda: {"PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"})
+    variables: dict = field(
+        default_factory=lambda: {"PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
+    )
     arguments: dict = field(default_factory=dict)
     """The build arguments that the stage has declared, which an engine records in its history."""
     folder: str = "/"
@@ -58,7 +60,7 @@ class Image:
     def path(self, name):
         return self.system.root / Path(self.folder, name).relative_to("/")
 
-    def copied(self, name: str) -> "Image":
+    def copied(self, name: str) -> Image:
         """Return a new stage that begins as a copy of this one."""
         root = self.system.root.with_name(name)
         subprocess.run(["cp", "--archive", self.system.root, root], check=True)

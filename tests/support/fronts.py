@@ -69,7 +69,7 @@ class Fronted:
         """Open a client connection."""
         return socket.create_connection(("127.0.0.1", self.port), timeout=MAX_WAIT_S)
 
-    def exchange(self, *parts: bytes) -> list["Answer"]:
+    def exchange(self, *parts: bytes) -> list[Answer]:
         """Send all parts, half-close the connection, and read all responses."""
         with self.connect() as client:
             for part in parts:

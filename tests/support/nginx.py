@@ -20,7 +20,7 @@ from tests.support.waiting import MAX_WAIT_S, wait_for
 class Front:
     """A running nginx."""
 
-    def __init__(self, gateway: Gateway, process: "subprocess.Popen[bytes]") -> None:
+    def __init__(self, gateway: Gateway, process: subprocess.Popen[bytes]) -> None:
         self.gateway = gateway
         self.process = process
         scheme = "https" if gateway.certificate else "http"
@@ -92,7 +92,7 @@ def running_gateway(
                 process.wait()
 
 
-def _wait_for(known: Gateway, process: "subprocess.Popen[bytes]") -> None:
+def _wait_for(known: Gateway, process: subprocess.Popen[bytes]) -> None:
     deadline = time.monotonic() + MAX_WAIT_S
     while process.poll() is None and time.monotonic() < deadline:
         try:

@@ -85,7 +85,7 @@ SECRET = "$argon2id$secret"
 
 
 @lru_cache
-def _archives() -> "tempfile.TemporaryDirectory[str]":
+def _archives() -> tempfile.TemporaryDirectory[str]:
     """Return the temporary folder in which `settle` stores archives. It lasts until the process
     ends.
 

@@ -45,7 +45,7 @@ class Walkers:
         self._stop = threading.Event()
         self._running = in_background([self._connect_and_walk] * sessions, self._stop)
 
-    def __enter__(self) -> "Walkers":
+    def __enter__(self) -> Walkers:
         self._running.__enter__()
         return self
 

@@ -3,14 +3,12 @@
 import time
 from collections.abc import Callable
 from functools import partial
-from typing import TypeVar
 
-T = TypeVar("T")
 MAX_WAIT_S = 60.0
 """The default timeout. It is generous, so that a busy machine does not fail a test."""
 
 
-def wait_for(
+def wait_for[T](
     find: Callable[[], T | None],
     what: str | Callable[[], str],
     seconds: float = MAX_WAIT_S,

@@ -39,6 +39,6 @@ types() {
 types --target es2023 --module esnext --moduleResolution bundler --lib es2023,dom,dom.iterable recheck.js "${modules[@]}"
 # A page behind a link is recheck.js, shared.js and one more script, and may use only the library of ECMAScript 5.
 for script in "${inline[@]}"; do
-    [[ $script =~ ^(recheck|shared)\.js$ ]] || types --target es5 --lib es5,dom recheck.js shared.js "$script"
+    [[ $script =~ ^(recheck|shared)\.js$ ]] || types --target es2015 --lib es5,dom recheck.js shared.js "$script"
 done
 exit $status

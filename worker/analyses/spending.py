@@ -57,7 +57,7 @@ class Reservation:
                 database.call_retrying("settle_ai_call", self.call_id, None, None, None, None)
             else:
                 self._settle_usage(usage)
-        except (psycopg.Error, ValueError):
+        except psycopg.Error, ValueError:
             # The database is down, or the provider reported impossible token counts. Log the error
             # instead of raising it, so that the model's response is not lost. The reserved amount
             # still counts against the budget.
@@ -152,7 +152,7 @@ def paid(feature: str, found: Provider, ask: Ask, within_s: float) -> Answer:
     # The call may be billed, so the reserved amount keeps counting against the budget.
     except UnknownEndError:
         raise
-    except (TryAgainError, RefusedError):
+    except TryAgainError, RefusedError:
         reservation.free()
         raise
     except UnusableAnswerError as error:

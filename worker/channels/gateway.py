@@ -139,5 +139,5 @@ def _fields(templates: dict[str, Any], values: dict[str, str]) -> dict[str, Any]
 def _document(answer: Answer) -> object:
     try:
         return json.loads(answer.body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None

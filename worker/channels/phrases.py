@@ -130,7 +130,7 @@ def _moment(parameters: Mapping[str, Any], name: str) -> datetime | None:
 def _zone(parameters: Mapping[str, Any]) -> tzinfo:
     try:
         return ZoneInfo(parameters["time_zone"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         # Fall back to UTC if the zone is missing or unknown to Python, so that the alert is sent.
         return UTC
 

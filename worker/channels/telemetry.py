@@ -22,7 +22,7 @@ Attempt = Callable[[float], None]
 
 
 @cache
-def tracer() -> "Tracer | None":
+def tracer() -> Tracer | None:
     """Return this process's tracer, or None if tracing is off."""
     return tracing.start("saferoute-worker", settings().otlp_endpoint)
 
@@ -59,7 +59,7 @@ def traced_client(provider: str, client: Client) -> Client:
 
 @dataclass(frozen=True)
 class _TracedClient:
-    spans: "Tracer"
+    spans: Tracer
     provider: str
     client: Client
 

@@ -151,5 +151,5 @@ def _encrypted(message: Message, content: bytes) -> bytes:
     try:
         theirs, secret = (b64urldecode(message.keys[name].encode()) for name in ("p256dh", "auth"))
         return bytes(http_ece.encrypt(content, private_key=ours, dh=theirs, auth_secret=secret))
-    except (http_ece.ECEException, ValueError, LookupError):
+    except http_ece.ECEException, ValueError, LookupError:
         raise RefusedError("the browser's push keys are invalid: it must subscribe again") from None

@@ -60,7 +60,7 @@ def _process_reply(at: datetime, entry: Mapping[str, Any]) -> None:
     known = (number, _text(entry, "body"), _text(entry, "to"), key, at)
     try:
         answer = database.call("note_reply", PROVIDER, *known)
-    except (psycopg.OperationalError, psycopg.InterfaceError, psycopg.InternalError):
+    except psycopg.OperationalError, psycopg.InterfaceError, psycopg.InternalError:
         raise  # The primary is down or busy, so the whole poll must be repeated.
     except psycopg.Error as error:
         # Carry on with the other replies. Log only the SQLSTATE, since the message may quote the

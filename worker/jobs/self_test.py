@@ -92,7 +92,7 @@ def _address(values: Settings) -> str:
 def _token(values: Settings, user_id: str) -> str:
     try:
         token = own_tokens.sign(values, {"role": "authenticated", "sub": user_id}, _TOKEN_S)
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         token = None
     if token is None:
         raise _NotSentError(

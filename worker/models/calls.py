@@ -10,7 +10,7 @@ import logging
 import re
 import threading
 from collections.abc import Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
@@ -44,8 +44,6 @@ _ACCOUNT_PROBLEMS = (
 message to show to operators.
 """
 
-T = TypeVar("T")
-
 
 class Calls:
     """An HTTP client with its own event loop. It is thread-safe."""
@@ -69,7 +67,7 @@ class Calls:
             event_hooks={"request": [_set_connect_timeout]},
         )
 
-    def run(self, work: Coroutine[Any, Any, T], within_s: float) -> T:
+    def run[T](self, work: Coroutine[Any, Any, T], within_s: float) -> T:
         """Run `work` with a deadline, and return its result.
 
         Raises TryAgainError if no connection was made, RefusedError if the URL or key is invalid,
@@ -88,7 +86,7 @@ class Calls:
             raise TryAgainError(
                 "cannot connect to the model provider: check SAFEROUTE_AI_URL"
             ) from None
-        except (httpx.InvalidURL, httpx.UnsupportedProtocol, httpx.LocalProtocolError):
+        except httpx.InvalidURL, httpx.UnsupportedProtocol, httpx.LocalProtocolError:
             raise RefusedError("SAFEROUTE_AI_URL or SAFEROUTE_AI_KEY is malformed") from None
         except TimeoutError:
             raise UnknownEndError("the request to the model timed out") from None
@@ -145,7 +143,7 @@ def parsed(text: str, usage: Usage | None) -> Any:
         value = json.loads(text, parse_constant=_refuse_constant)
         if b"\\u0000" in json.dumps(value, ensure_ascii=False).encode():
             raise ValueError
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise UnusableAnswerError("the model's response is not JSON", usage) from None
     return value
 

@@ -102,7 +102,7 @@ class ChatCompletions:
         return most_input_tokens(ask)
 
 
-def _answer(completion: "_Completion", most: Usage) -> Answer:
+def _answer(completion: _Completion, most: Usage) -> Answer:
     reported, choice = completion.usage, completion.choices[0]
     usage = most
     if reported is not None:

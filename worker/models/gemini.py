@@ -3,7 +3,7 @@ which imitates Gemini's API.
 """
 
 from collections.abc import Coroutine, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 from google import genai
@@ -27,9 +27,6 @@ The stand-in server uses the same names and prices.
 _BATCH_CALL_S = 30.0
 _JOBS_PER_PAGE, _MOST_PAGES = 100, 20
 _ENDED = ("succeeded", "failed", "cancelled", "expired")
-
-T = TypeVar("T")
-M = TypeVar("M", bound=BaseModel)
 
 
 class _BatchAnswer(BaseModel):
@@ -146,7 +143,9 @@ class Gemini:
         }
         return [_of_batch(by_number.get(number)) for number in range(max(by_number) + 1)]
 
-    async def _get(self, path: str, shape: type[M], query: Mapping[str, str | int]) -> M:
+    async def _get[M: BaseModel](
+        self, path: str, shape: type[M], query: Mapping[str, str | int]
+    ) -> M:
         response = await self._calls.client.get(
             f"{self._url}/v1beta/{path}", params=query, headers=self._headers
         )
@@ -157,7 +156,7 @@ class Gemini:
         """See `worker.models.Provider.most_input_tokens`."""
         return most_input_tokens(ask)
 
-    def _run(self, call: Coroutine[Any, Any, T], within_s: float) -> T:
+    def _run[T](self, call: Coroutine[Any, Any, T], within_s: float) -> T:
         try:
             return self._calls.run(call, within_s)
         except errors.APIError as error:

@@ -43,7 +43,7 @@ def _hangs(address: tuple[str, int]) -> bool:
                 connection.recv(1)
         except TimeoutError:
             continue
-        except (OSError, UnicodeError):
+        except OSError, UnicodeError:
             pass  # The primary knows which replicas are down, and which of them on purpose.
         return False
     return True

@@ -56,7 +56,7 @@ def _check() -> None:
     try:
         done = saferoute("check", "--scheduled", timeout_s=_CHECK_S, ends_with_us=True)
         has_failed = done.returncode != 0
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         has_failed = True
     if has_failed:
         _LOG.warning("[check.failed] %s", _FAILED)

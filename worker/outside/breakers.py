@@ -54,7 +54,7 @@ class Service:
     """The longest time that the circuit breaker stays open. For alarms it is at most 2 s."""
 
     @classmethod
-    def of_quota(cls, name: str, calls: int, seconds: float, **more: Any) -> "Service":
+    def of_quota(cls, name: str, calls: int, seconds: float, **more: Any) -> Service:
         """Create a service that allows `calls` calls in any window of `seconds` seconds.
 
         Keyword arguments set the other fields of `Service`. We make the window 5 % longer as a

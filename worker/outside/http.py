@@ -7,7 +7,7 @@ import asyncio
 import threading
 from collections.abc import Coroutine, Mapping
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit, urlunsplit
 
 import httpx
@@ -23,8 +23,6 @@ CONNECT_S = 3.0
 TOTAL_S = 8.0
 """The deadline for a whole request. It must be shorter than a delivery's lease of 10 s."""
 _MOST_BYTES = 256 * 1024
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +93,7 @@ class Outgoing:
             extensions={"sni_hostname": parts.hostname},
         )
 
-    def _run(self, work: Coroutine[Any, Any, T], within_s: float = TOTAL_S) -> T:
+    def _run[T](self, work: Coroutine[Any, Any, T], within_s: float = TOTAL_S) -> T:
         async def in_time() -> T:
             async with asyncio.timeout(within_s):
                 return await work

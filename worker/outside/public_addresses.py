@@ -35,7 +35,7 @@ async def checked(url: str, *, allows_loopback: bool = False) -> str:
         found = await asyncio.get_running_loop().run_in_executor(
             _LOOKUPS, partial(socket.getaddrinfo, host, port or 443, type=socket.SOCK_STREAM)
         )
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         raise TryAgainError("the DNS lookup of the recipient's URL failed") from None
     addresses = [ip_address(str(entry[4][0]).partition("%")[0]) for entry in found]
     if allows_loopback and all(address.is_loopback for address in addresses):

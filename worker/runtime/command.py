@@ -6,7 +6,7 @@ import sys
 
 def saferoute(
     *words: str, timeout_s: float, stdin: str = "", ends_with_us: bool = False
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     """Run `saferoute` with `stdin` as its input, and wait. Raises subprocess.TimeoutExpired.
 
     The command and its children, such as pgBackRest and pg_dump, get a lower CPU priority.

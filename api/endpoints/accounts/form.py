@@ -36,7 +36,7 @@ class Form:
         self._contents = contents
 
     @classmethod
-    async def of(cls, request: Request, contents: Contents, *names: str) -> "Form":
+    async def of(cls, request: Request, contents: Contents, *names: str) -> Form:
         """Parse the JSON body, rejecting members that are not in `names`."""
         body = await json_body(dict(request.headers.raw), request.receive, contents)
         if len(body) > BODY_LIMIT:

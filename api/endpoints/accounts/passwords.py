@@ -10,7 +10,6 @@ import os
 import unicodedata
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
 
 from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
@@ -25,7 +24,6 @@ _LONGEST_JUDGED = 24
 """
 _LEAST_SCORE = 2
 """The score that zxcvbn gives a password which takes a million guesses."""
-_Result = TypeVar("_Result")
 
 
 class TooManyHashesError(Exception):
@@ -59,7 +57,7 @@ class Passwords:
         def check() -> bool:
             try:
                 return self._hasher.verify(password_hash or self._dummy_hash, _normal(password))
-            except (VerificationError, InvalidHashError):
+            except VerificationError, InvalidHashError:
                 return False
 
         return await self._run(check) and password_hash is not None
@@ -72,7 +70,7 @@ class Passwords:
         """Shut down the thread pool."""
         self._pool.shutdown(wait=False, cancel_futures=True)
 
-    async def _run(self, work: Callable[[], _Result]) -> _Result:
+    async def _run[Result](self, work: Callable[[], Result]) -> Result:
         if self._waiting >= self._threads * _WAITING:
             raise TooManyHashesError
         self._waiting += 1

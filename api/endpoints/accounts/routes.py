@@ -85,7 +85,7 @@ class AuthRoutes:
                 return response
             except NotASessionError:
                 raise self._refusal("SR041") from None
-            except (RedisUnavailableError, TooManyHashesError):
+            except RedisUnavailableError, TooManyHashesError:
                 raise self._refusal("SR047") from None
 
         return answer

@@ -102,7 +102,7 @@ class Outbound:
         try:
             async with asyncio.timeout_at(until):
                 [row] = await self._servers.write(_BEGIN, arguments, within_s)
-        except (TimeoutError, RequestError, asyncpg.PostgresError):
+        except TimeoutError, RequestError, asyncpg.PostgresError:
             raise NoAnswerError(
                 "skipped the routing engine, as PostgreSQL is unavailable"
             ) from None

@@ -111,7 +111,7 @@ def _trip(named: Json) -> Trip | None:
     """Return the trip, or None if its coordinates are missing or out of range."""
     try:
         trip = Trip(*(float(named[name]) for name in Trip._fields))
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return None
     limits = Trip(180, 90, 180, 90)
     return trip if all(abs(a) <= limit for a, limit in zip(trip, limits, strict=True)) else None

@@ -87,7 +87,7 @@ class Outside:
         given = (ours, orjson.dumps(walks).decode(), self._engine.name, self._attribution)
         try:
             [row] = await self._servers.read(_RATE, given, _RATING_TIMEOUT)
-        except (RequestError, asyncpg.PostgresError):
+        except RequestError, asyncpg.PostgresError:
             return _UNANSWERED
         rated: Json = orjson.loads(row["answer"])
         return rated

@@ -61,7 +61,7 @@ class Engine:
                 raise NoAnswerError(f"the routing engine returned HTTP {status}{code[:30]}")
             try:
                 return dialect.walks(answer)[:_MOST_WALKS]
-            except (LookupError, TypeError, ValueError, AttributeError):
+            except LookupError, TypeError, ValueError, AttributeError:
                 raise NoAnswerError(
                     "the routing engine's response has an unexpected format"
                 ) from None

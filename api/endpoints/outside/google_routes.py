@@ -84,7 +84,7 @@ class GoogleRoutes:
                     )
                 routes = answer.get("routes", ())
                 return _walk(routes[0]) if routes else None
-            except (LookupError, TypeError, ValueError, AttributeError):
+            except LookupError, TypeError, ValueError, AttributeError:
                 raise NoAnswerError("Google's response has an unexpected format") from None
 
 

@@ -314,7 +314,7 @@ def _number(value: Any) -> float | None:
         return None
     try:
         number = float(value)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return None
     return number if -_LARGEST < number < _LARGEST else None
 
@@ -337,5 +337,5 @@ def _time(value: object) -> datetime | None:
         # Restore the + of an offset, which arrives as a space if the app did not escape it.
         at = datetime.fromisoformat(re.sub(r"(?<=:\d\d) (?=\d)|(?<=\.\d{3}) (?=\d)", "+", value))
         return at.replace(tzinfo=UTC) if at.tzinfo is None else at.astimezone(UTC)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return None

@@ -145,7 +145,7 @@ class Reports:
         )
         if publications is not None:
             self._publications.publish_all(publications)
-        return list(map(Receipt, *columns))
+        return list(map(Receipt, *columns, strict=False))
 
 
 def as_caller(user_id: str | None) -> Caller:

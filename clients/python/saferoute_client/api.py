@@ -174,7 +174,7 @@ class SafeRoute(Functions):
 
     async def live(
         self, topic: str | None = None, *, since: int | None = None
-    ) -> AsyncGenerator[Message, None]:
+    ) -> AsyncGenerator[Message]:
         """Yield the messages of `journey:<id>`, or by default the person's alerts and warnings.
 
         `since` is the last `seq` seen earlier. Raises RefusedError, or SafeRouteError if nobody

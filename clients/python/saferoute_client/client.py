@@ -114,7 +114,7 @@ class LiveClient:
 
     async def watch(
         self, *topics: str, since: Mapping[str, int] | None = None
-    ) -> AsyncGenerator[Message, None]:
+    ) -> AsyncGenerator[Message]:
         """Yield the messages of `user:<id>` (alerts) and `journey:<id>` (positions, states).
 
         `since` maps a topic to the last `seq` seen earlier. Without it, a topic starts with
@@ -196,7 +196,7 @@ class LiveClient:
         except RefusedError as refusal:
             if refusal.code != UNAUTHORIZED or isinstance(self._token, str) or self._failures:
                 raise
-        except (OSError, InvalidHandshake, ConnectionClosed, httpx.TransportError):
+        except OSError, InvalidHandshake, ConnectionClosed, httpx.TransportError:
             pass  # The gateway, or the API that renews tokens, is down or busy, so reconnect.
 
     async def _connect(self) -> None:

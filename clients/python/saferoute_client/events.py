@@ -20,7 +20,7 @@ _SILENCE_S = 60.0
 
 async def watch_events(
     url: str, topic: str, *, token: Token, since: int | None = None
-) -> AsyncGenerator[Message, None]:
+) -> AsyncGenerator[Message]:
     """Yield one topic's messages, like `LiveClient.watch`.
 
     `url` looks like `https://example.org/live/events`. `since` is the last `seq` seen earlier.
@@ -43,7 +43,7 @@ async def watch_events(
 
 async def _frames(
     client: httpx.AsyncClient, url: str, topic: str, token: Token, since: int | None
-) -> AsyncGenerator[dict[str, Any], None]:
+) -> AsyncGenerator[dict[str, Any]]:
     """Yield the frames of one stream. Raise RefusedError if reconnecting cannot help."""
     params = {"topic": topic} if since is None else {"topic": topic, "last_seq": str(since)}
     with contextlib.suppress(httpx.TransportError, OSError):
@@ -68,11 +68,11 @@ def _refusal(status: int, body: bytes) -> RefusedError:
     try:
         error = json.loads(body)
         return RefusedError(error["code"], error["message"])
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return RefusedError(status, f"the request was answered {status}")
 
 
-async def _events(response: httpx.Response) -> AsyncGenerator[dict[str, Any], None]:
+async def _events(response: httpx.Response) -> AsyncGenerator[dict[str, Any]]:
     """Yield each event's data. Lines are split by hand, because httpx would also split
     at U+2028.
     """

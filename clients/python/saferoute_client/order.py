@@ -51,7 +51,7 @@ class Entry:
         elif self.name in (*ALL_CLEARS, "acknowledge_alert"):
             self.lane = Lane.ANSWERS
 
-    def is_ended_by(self, end: "Entry") -> bool:
+    def is_ended_by(self, end: Entry) -> bool:
         """Return whether `end` is the end of the walk whose deadline this call sets."""
         return end.name == "end_journey" and self.name in _DEADLINES and self.walk == end.walk
 

@@ -88,7 +88,7 @@ def subject_of(token: str | None) -> str | None:
     """Return the subject of a JWT without verifying it, or None."""
     try:
         return str(json.loads(urlsafe_b64decode((token or "").split(".")[1] + "=="))["sub"])
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return None
 
 

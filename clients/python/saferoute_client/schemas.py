@@ -1,6 +1,6 @@
 """Arguments and answers. Generated from OpenAPI by `make clients`. Do not edit."""
 
-from typing import Any, Literal, NotRequired, TypeAlias, TypedDict
+from typing import Any, Literal, NotRequired, TypedDict
 
 
 class Error(TypedDict):
@@ -1229,7 +1229,7 @@ class AddGeofenceArguments(TypedDict):
     min_risk: NotRequired[float | None]
 
 
-AddGeofenceAnswer: TypeAlias = list[Geofence]
+type AddGeofenceAnswer = list[Geofence]
 
 
 class AddTrackerArguments(TypedDict):
@@ -1254,7 +1254,7 @@ class AlertStatusArguments(TypedDict):
     alert_id: str
 
 
-AlertStatusAnswer: TypeAlias = AlertStatus | ToldAlert
+type AlertStatusAnswer = AlertStatus | ToldAlert
 
 
 class AlertsSinceArguments(TypedDict):
@@ -1312,7 +1312,7 @@ class CheckInByLinkAnswer(TypedDict):
     as_of: str
 
 
-CitiesAnswer: TypeAlias = list[City]
+type CitiesAnswer = list[City]
 
 
 class ConnectContactArguments(TypedDict):
@@ -1407,16 +1407,16 @@ class MyAlertsArguments(TypedDict):
     limit: NotRequired[int | None]
 
 
-MyAlertsAnswer: TypeAlias = list[Alert]
+type MyAlertsAnswer = list[Alert]
 
 
-MyContactsAnswer: TypeAlias = list[Contact]
+type MyContactsAnswer = list[Contact]
 
 
-MyEndpointsAnswer: TypeAlias = list[Endpoint]
+type MyEndpointsAnswer = list[Endpoint]
 
 
-MyIncidentReportsAnswer: TypeAlias = list[Incident]
+type MyIncidentReportsAnswer = list[Incident]
 
 
 class MyJourneysArguments(TypedDict):
@@ -1424,29 +1424,29 @@ class MyJourneysArguments(TypedDict):
     limit: NotRequired[int | None]
 
 
-MyJourneysAnswer: TypeAlias = list[Journey]
+type MyJourneysAnswer = list[Journey]
 
 
-MyPlacesAnswer: TypeAlias = list[SavedPlace]
+type MyPlacesAnswer = list[SavedPlace]
 
 
-MyReportsAnswer: TypeAlias = list[Report]
+type MyReportsAnswer = list[Report]
 
 
 class MySharesArguments(TypedDict):
     journey_id: str
 
 
-MySharesAnswer: TypeAlias = list[Share]
+type MySharesAnswer = list[Share]
 
 
-MyTrackersAnswer: TypeAlias = list[Tracker]
+type MyTrackersAnswer = list[Tracker]
 
 
-MyUnreachableAddressesAnswer: TypeAlias = list[UnreachableAddress]
+type MyUnreachableAddressesAnswer = list[UnreachableAddress]
 
 
-MyWalkersAnswer: TypeAlias = list[Walker]
+type MyWalkersAnswer = list[Walker]
 
 
 class MyWatchArguments(TypedDict):
@@ -1476,7 +1476,7 @@ class MyWatchesAnswerItem(Watch):
     geofences: list[Geofence]
 
 
-MyWatchesAnswer: TypeAlias = list[MyWatchesAnswerItem]
+type MyWatchesAnswer = list[MyWatchesAnswerItem]
 
 
 class PlaceAtArguments(TypedDict):
@@ -1547,7 +1547,7 @@ class RemoveGeofenceArguments(TypedDict):
     geofence_id: str
 
 
-RemoveGeofenceAnswer: TypeAlias = list[Geofence]
+type RemoveGeofenceAnswer = list[Geofence]
 
 
 class RemoveJourneyArguments(TypedDict):
@@ -1570,7 +1570,7 @@ class ReorderContactsArguments(TypedDict):
     contact_ids: list[str]
 
 
-ReorderContactsAnswer: TypeAlias = list[Contact]
+type ReorderContactsAnswer = list[Contact]
 
 
 class ReplaceRouteArguments(TypedDict):
@@ -1640,7 +1640,7 @@ class ResolveAlertArguments(TypedDict):
     said_at: NotRequired[str | None]
 
 
-ResolveAlertAnswer: TypeAlias = Alert | ToldAlert
+type ResolveAlertAnswer = Alert | ToldAlert
 
 
 class ResolveByLinkArguments(TypedDict):
@@ -1672,7 +1672,7 @@ class RouteSafetyArguments(TypedDict):
     walking_speed_mps: NotRequired[float | None]
 
 
-ViaItem: TypeAlias = list[float]
+type ViaItem = list[float]
 
 
 class Guidance(TypedDict):
@@ -1740,7 +1740,7 @@ class SearchPlacesArguments(TypedDict):
     lat: NotRequired[float | None]
 
 
-SearchPlacesAnswer: TypeAlias = list[FoundPlace]
+type SearchPlacesAnswer = list[FoundPlace]
 
 
 class SearchStreetsArguments(TypedDict):
@@ -1750,7 +1750,7 @@ class SearchStreetsArguments(TypedDict):
     lat: NotRequired[float | None]
 
 
-SearchStreetsAnswer: TypeAlias = list[Street]
+type SearchStreetsAnswer = list[Street]
 
 
 class SetAlertSettingsArguments(TypedDict):

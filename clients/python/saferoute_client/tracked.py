@@ -5,7 +5,7 @@ import contextlib
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass
-from typing import Any, Generic, Literal, TypeVar
+from typing import Any, Literal
 
 from saferoute_client.auth import Auth
 from saferoute_client.calls import Calls
@@ -18,7 +18,6 @@ from saferoute_client.storage import QueuedCall
 from saferoute_client.transport import Http
 from saferoute_client.values import Values
 
-Status = TypeVar("Status")
 _POLL_S = 0.5
 """How often `received` checks that the session and the client still exist."""
 
@@ -35,7 +34,7 @@ class Parts:
     outbox: Outbox
 
 
-class Tracked(ABC, Generic[Status]):
+class Tracked[Status](ABC):
     """The base class of a walk and an alert."""
 
     SLOT: str

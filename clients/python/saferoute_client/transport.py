@@ -59,7 +59,7 @@ def _refusal(response: httpx.Response) -> SafeRouteError:
         )
         argument = response.headers.get("Error-Argument")
         return SafeRouteError(status, code, message, details, hint, wait_s, argument)
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return SafeRouteError(status, "", f"HTTP {status}", retry_after=wait_s)
 
 
@@ -81,7 +81,7 @@ class Http:
     ) -> None:
         self.url = url.rstrip("/")
         self._transport = transport
-        self._pools: dict[object, tuple[httpx.AsyncClient, AsyncGenerator[None, None]]] = {}
+        self._pools: dict[object, tuple[httpx.AsyncClient, AsyncGenerator[None]]] = {}
         self._api_key = api_key
         self._timeout_s = timeout_s
         self._written, self._written_until = "", 0.0
@@ -140,7 +140,7 @@ class Http:
     async def _pool(self) -> httpx.AsyncClient:
         """Return the connections of the running loop. Each `asyncio.run` has a loop of its own."""
 
-        async def close_with_loop() -> AsyncGenerator[None, None]:
+        async def close_with_loop() -> AsyncGenerator[None]:
             try:
                 yield  # A loop that ends closes its asynchronous generators.
             finally:

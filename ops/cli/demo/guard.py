@@ -55,5 +55,5 @@ def _is_still_trial() -> bool:
 def _describes_trial(file: Path, _content: bytes) -> bool:
     try:
         return is_trial(Settings(_env_file=file))  # type: ignore[call-arg]
-    except (ValidationError, SettingsFileError):
+    except ValidationError, SettingsFileError:
         return False

@@ -92,7 +92,7 @@ def find(servers: Path | None = None) -> Copy | None:
     try:
         servers = servers or _servers()
         noted = json.loads((servers / f"{_NAME}.json").read_text())
-    except (OperatorError, OSError):
+    except OperatorError, OSError:
         return None
     return Copy(Server(servers / _NAME, noted["port"]), noted["moment"])
 
@@ -101,7 +101,7 @@ def has_old_data() -> bool:
     """Return whether this machine still keeps the data that a restore has set aside."""
     try:
         return any(_servers().glob("primary.before-*"))
-    except (OperatorError, OSError):
+    except OperatorError, OSError:
         return False
 
 

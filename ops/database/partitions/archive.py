@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
 from itertools import groupby, islice
-from typing import TypeVar
 
 import psycopg
 from psycopg import sql
@@ -45,7 +44,6 @@ _PROGRESS_ROWS = 10_000
 Columns = tuple[str, ...]
 Row = tuple[Columns, bytes]
 """An archived row: a tuple of column names, and the row's line in COPY format, with its newline."""
-Item = TypeVar("Item")
 Watch = Callable[[int], object]
 """A progress callback. It receives the number of rows processed since its previous call."""
 
@@ -211,7 +209,7 @@ def rows(archive: Archive) -> Iterator[Row]:
         yield columns, line
 
 
-def watched(source: Iterable[Item], watch: Watch) -> Iterator[Item]:
+def watched[Item](source: Iterable[Item], watch: Watch) -> Iterator[Item]:
     """Yield the items of `source`, reporting progress after every _PROGRESS_ROWS items."""
     for number, item in enumerate(source, start=1):
         if number % _PROGRESS_ROWS == 0:

@@ -129,7 +129,7 @@ class Rerun:
             piece = queue.pop()
             try:
                 dropped = self._run(piece, has_gate)
-            except (_NeedsGateError, psycopg.ProgrammingError):
+            except _NeedsGateError, psycopg.ProgrammingError:
                 # The piece may lack a postponed object. If not, it fails again behind the gate.
                 if has_gate:
                     raise

@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import count
-from typing import TypeVar
 
 import psycopg
 from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_random
@@ -22,7 +21,6 @@ from ops.shared.errors import OperatorError
 
 LOCK_ERRORS = (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
 OnProgress = Callable[[str], None]
-_T = TypeVar("_T")
 
 
 @dataclass(frozen=True)
@@ -71,7 +69,7 @@ class Session:
     def done(self, name: str) -> Done:
         return Done(name, self._seconds[name], self._warnings[name])
 
-    def retry(self, act: Callable[[], _T], attempts: int | None = None, pause_s: float = 2) -> _T:
+    def retry[T](self, act: Callable[[], T], attempts: int | None = None, pause_s: float = 2) -> T:
         """Call `act`, and again after lock timeouts, with random pauses of up to `pause_s`."""
         return Retrying(
             retry=retry_if_exception_type(LOCK_ERRORS),
@@ -83,12 +81,12 @@ class Session:
             reraise=True,
         )(act)
 
-    def commit(self, act: Callable[[], _T], attempts: int | None = None) -> _T:
+    def commit[T](self, act: Callable[[], T], attempts: int | None = None) -> T:
         """Call `act` in a transaction, and again after lock timeouts."""
 
         earlier_attempts = count()
 
-        def attempt() -> _T:
+        def attempt() -> T:
             with self.connection.transaction():
                 sources.prepare(self.connection)
                 if next(earlier_attempts):

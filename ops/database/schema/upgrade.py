@@ -217,7 +217,7 @@ def _run(session: Session, steps: Sequence[Step], state: State, blockers: Blocke
         session.commit(partial(drift.begin_recording, connection))
         try:
             _apply(session, steps, state)
-        except (psycopg.Error, OperatorError):
+        except psycopg.Error, OperatorError:
             with suppress(psycopg.Error):  # Otherwise the next run records what was committed.
                 session.commit(partial(drift.finish_recording, connection), attempts=1)
             raise

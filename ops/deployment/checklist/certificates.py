@@ -71,7 +71,7 @@ def inner(values: Settings) -> Iterator[Finding | Measurement]:
     for name, answer in futures.items():
         try:
             ends |= answer.result()
-        except (OSError, httpx.HTTPError):
+        except OSError, httpx.HTTPError:
             silent.append(name)
     for _, group in groupby(sorted(ends, key=ends.__getitem__), lambda name: ends[name].date()):
         first, *others = group

@@ -70,5 +70,5 @@ def key_ids(values: Settings) -> set[str]:
     """Return the ids of the signing keys that this machine can read."""
     try:
         return {key.kid for key in signing_keys.read(values.signing_keys_directory)}
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return set()

@@ -260,7 +260,7 @@ def ntfy(values: Settings) -> Verdicts:
 def _is_rejected_for_its_priority(answer: httpx.Response) -> bool:
     try:
         return bool(answer.json()["code"] == _NTFY_BAD_PRIORITY)
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         return False
 
 
@@ -322,5 +322,5 @@ def _accepted(answer: httpx.Response, name: str, suspects: str) -> dict[str, Any
         raise ProbeError(f"{name} refuses the login (HTTP {answer.status_code}): check {suspects}")
     try:
         return dict(answer.json())
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise ProbeError(f"another site answers in place of {name}: check its address") from None

@@ -52,7 +52,7 @@ def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding | Measurement
         )
     except httpx.HTTPError as error:
         yield _problem(_why_unreached(url, error))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         yield _problem(f"{url} is another site: point {host} at this platform")
     else:
         if our_keys and not our_keys & shown:

@@ -115,7 +115,7 @@ def _is_valid(found: Certificate, issuer: Certificate, names: Collection[str]) -
         return False
     try:
         found.content.verify_directly_issued_by(issuer.content)
-    except (InvalidSignature, ValueError, TypeError):
+    except InvalidSignature, ValueError, TypeError:
         return False
     known = found.content.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     is_its_key = found.key.public_key() == found.content.public_key()

@@ -97,7 +97,7 @@ class Cluster:
         path = self.state / ALARM_CALLS
         return {**(json.loads(path.read_text()) if path.exists() else {}), **BUILT_IN}
 
-    def as_started(self) -> "Cluster":
+    def as_started(self) -> Cluster:
         """Return the simulated cluster with the hosts that `saferoute ha up` last started."""
         path = self.state / STARTED
         if not os.access(path, os.R_OK):

@@ -81,7 +81,7 @@ class Patroni:
     def _read(self, path: str) -> dict[str, Any]:
         return next((dict(answer.json()) for _, answer in self._answers(path)), {})
 
-    def _answers(self, path: str) -> Iterator[tuple[str, "httpx.Response"]]:
+    def _answers(self, path: str) -> Iterator[tuple[str, httpx.Response]]:
         """Ask one member after the other, and yield each address that answers with its response."""
         import httpx
 
@@ -127,7 +127,7 @@ class Patroni:
         for address, _ in self._answers("/cluster"):
             try:
                 answer = self._request(method, address, path, timeout, body)
-            except (httpx.ConnectError, httpx.ConnectTimeout):
+            except httpx.ConnectError, httpx.ConnectTimeout:
                 continue
             except httpx.HTTPError as error:
                 raise OperatorError(
@@ -145,7 +145,7 @@ class Patroni:
 
     def _request(
         self, method: str, address: str, path: str, timeout: float, body: object = None
-    ) -> "httpx.Response":
+    ) -> httpx.Response:
         import httpx
 
         known = ("patroni", self.password) if self.password else None

@@ -205,7 +205,8 @@ async def _refusal(known: ClusterNode, address: tuple[str, int], slots: range) -
     """Say what the master at `address` refuses, if anything. Connect to it as to `known`."""
     if (tag := refusals.tag_for(lambda slot: slot in slots)) is None:
         return None
-    options = known.connection_kwargs | dict(zip(("host", "port"), address, strict=True))
+    host, port = address
+    options: dict[str, Any] = {**known.connection_kwargs, "host": host, "port": port}
     master = ClusterNode(connection_class=known.connection_class, **options)
     channel = f"live:{{{tag}}}"
     probes = {

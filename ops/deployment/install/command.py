@@ -182,7 +182,7 @@ def _database(wanted: Settings, file: Path, chosen: dict[str, str]) -> Iterator[
     try:
         is_new_database = sources.create_database(wanted.admin_conninfo, wanted.database)
         yield
-    except (OperatorError, psycopg.Error, KeyboardInterrupt):
+    except OperatorError, psycopg.Error, KeyboardInterrupt:
         with suppress(psycopg.Error):
             with server.connect(wanted) as connection:
                 is_installed = server.Primary(wanted, connection).is_installed

@@ -31,6 +31,6 @@ def _cities(admin_url: str) -> float:
     try:
         with urllib.request.urlopen(url, timeout=5) as answer:  # noqa: S310 - our own address
             found = _NETWORKS_METRIC.search(answer.read())
-    except (urllib.error.URLError, OSError):
+    except urllib.error.URLError, OSError:
         return 0
     return float(found[1]) if found else 0

@@ -90,7 +90,7 @@ def _shape(mark: Element) -> Any:
         if polygons:
             return shapely.MultiPolygon(polygons)
         return shapely.MultiPoint(next(iter(_points(mark, ".//coordinates")), None))
-    except (ValueError, shapely.GEOSException):
+    except ValueError, shapely.GEOSException:
         return None
 
 

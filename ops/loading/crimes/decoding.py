@@ -34,7 +34,7 @@ class EncodingError(FileError):
 def _known(encoding: str | None) -> str | None:
     try:
         "".encode("utf-8" if encoding is None else encoding)
-    except (LookupError, UnicodeError):
+    except LookupError, UnicodeError:
         raise OperatorError(
             f"--encoding {encoding} is not known: try a name such as windows-1252"
         ) from None
@@ -50,7 +50,7 @@ Encoding = Annotated[
 ]
 
 
-def lines(stream: IO[bytes], encoding: str | None) -> Generator[str, None, None]:
+def lines(stream: IO[bytes], encoding: str | None) -> Generator[str]:
     """Yield each line with its line end, in pieces of at most LONGEST_LINE characters.
 
     Raises EncodingError at the first line that cannot be decoded, or that has a NUL.

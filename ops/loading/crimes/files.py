@@ -75,7 +75,7 @@ def rows(
     stream: IO[bytes],
     formats: Sequence[Format],
     encoding: str | None = None,
-) -> Generator[Row, None, None]:
+) -> Generator[Row]:
     """Yield the header and then each row, as (line number, fields).
 
     A row that spans several lines has the number of its last line. Titles and blank rows are

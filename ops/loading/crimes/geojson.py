@@ -53,7 +53,7 @@ def corrected(text: str) -> str:
     try:
         document = json.loads(text, object_hook=_correct, strict=False)
         return json.dumps(document, default=lambda ring: ring.tolist())
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return text
 
 
@@ -66,7 +66,7 @@ def _correct(member: dict[str, Any]) -> dict[str, Any] | None:
     if depth and isinstance(member.get("coordinates"), list):
         try:
             member["coordinates"] = _rings(member["coordinates"], depth)
-        except (ValueError, TypeError, LookupError, OverflowError):
+        except ValueError, TypeError, LookupError, OverflowError:
             return None  # The summary then names the shape. GDAL would drop only the faulty part.
     return member
 

@@ -8,7 +8,6 @@ import re
 import shlex
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 import psycopg
 
@@ -33,7 +32,6 @@ from ops.loading.crimes.formats import (
 )
 from ops.loading.crimes.samples import Column, Value, describe
 
-_T = TypeVar("_T")
 _WHOLE_DATE = re.compile(r"\d+\D\d+\D\d")
 _NOT_THE_START, _REPORTED, _NEUTRAL, _INCIDENT, _OCCURRED = range(5)
 
@@ -98,7 +96,7 @@ def options(source: str, mapping: str) -> str:
     return shlex.join(["--source", source, "--map", mapping])
 
 
-def _top_ranked(candidates: Sequence[_T], rank: Callable[[_T], float]) -> list[_T]:
+def _top_ranked[T](candidates: Sequence[T], rank: Callable[[T], float]) -> list[T]:
     top = max(map(rank, candidates), default=0)
     return [one for one in candidates if rank(one) == top]
 

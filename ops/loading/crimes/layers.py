@@ -63,7 +63,7 @@ def companions(path: Source) -> dict[str, Source]:
 
 def rows(
     path: Source, stream: IO[bytes], kind: str, most: int, encoding: str | None
-) -> Generator[Row, None, None]:
+) -> Generator[Row]:
     """Yield a header row and then one row per feature, each as (feature number, fields).
 
     `stream` is the decompressed file. The columns x and y hold the feature's point, in degrees if

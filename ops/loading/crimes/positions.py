@@ -60,7 +60,7 @@ class Position:
         system = f",srid={self.srid} ({self.system})" if self.system else ""
         return f"lon={self.lon},lat={self.lat}{system}"
 
-    def agrees_with(self, other: "Position") -> bool:
+    def agrees_with(self, other: Position) -> bool:
         """Return whether this candidate and `other` put the crimes at about the same places."""
         both = self.points.keys() & other.points.keys()
         gaps = [math.dist(self.points[row], other.points[row]) for row in both]

@@ -66,7 +66,7 @@ class Copy:
         """Download the months that may have changed. Return None if they cannot be compared."""
         try:
             layout, whole_digest, old_names = json.loads((self._old / _INDEX).read_text())
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         if layout != self._layout or not all(old_names) or not self._fetch():
             return None

@@ -61,7 +61,7 @@ def _read(path: Path, kind: Any, step: str) -> Iterator[Any]:
                 advance(_PROGRESS_STEP)
 
 
-def _membership(ids: "array[int]") -> Callable[[int], bool]:
+def _membership(ids: array[int]) -> Callable[[int], bool]:
     """Sort the ids in place, and return a function that tests whether an id is among them."""
     np.asarray(ids).sort()
     count = len(ids)

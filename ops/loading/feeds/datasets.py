@@ -6,12 +6,11 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from ops.loading.feeds.web import FeedError, Web
 from ops.shared.progress import bar
 
-_T = TypeVar("_T")
 Row = Mapping[str, Any]
 Box = Sequence[float]
 """West, south, east and north, in degrees."""
@@ -93,7 +92,7 @@ def by_key(page: Callable[[int], Sequence[Row]], key: str) -> Iterator[Row]:
         after = int(rows[-1][key])
 
 
-def newest(named: Sequence[tuple[str, _T]], what: str) -> list[_T]:
+def newest[T](named: Sequence[tuple[str, T]], what: str) -> list[T]:
     """Choose among a publisher's tables: the only one, or those of the last years, newest first."""
     if len(named) == 1:
         return [named[0][1]]

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 from tenacity import RetryCallState, Retrying, retry_if_exception_type, stop_after_attempt
@@ -16,7 +16,6 @@ from tenacity import RetryCallState, Retrying, retry_if_exception_type, stop_aft
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
-_T = TypeVar("_T")
 Query = Mapping[str, str | int]
 ATTEMPTS = 5
 FIRST_PAUSE_S = 2.0
@@ -192,7 +191,7 @@ def _save(response: httpx.Response, target: Path, have: int) -> None:
             bars.update(task, completed=file.tell() // 1000)
 
 
-def _with_retries(url: str, attempt: Callable[[], _T]) -> _T:
+def _with_retries[T](url: str, attempt: Callable[[], T]) -> T:
     def pause(state: RetryCallState) -> float:
         delay = getattr(state.outcome and state.outcome.exception(), "pause_s", None)
         return FIRST_PAUSE_S * 2.0 ** (state.attempt_number - 1) if delay is None else delay

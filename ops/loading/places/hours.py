@@ -81,4 +81,4 @@ def _multirange(days: Iterable[int]) -> str:
         bounds.append(changes.bit_length() - 1)
         changes ^= 1 << bounds[-1]
     bounds.reverse()
-    return "{" + ",".join(map("[{},{})".format, bounds[::2], bounds[1::2])) + "}"
+    return "{" + ",".join(map("[{},{})".format, bounds[::2], bounds[1::2], strict=False)) + "}"

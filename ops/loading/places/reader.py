@@ -122,7 +122,7 @@ class ObjectReader:
         """
         try:
             return str(self._factory.create_linestring(way))
-        except (osmium.InvalidLocationError, RuntimeError):
+        except osmium.InvalidLocationError, RuntimeError:
             runs = [
                 [(node.lon, node.lat) for node in nodes]
                 for is_known, nodes in groupby(way.nodes, lambda node: node.location.valid())

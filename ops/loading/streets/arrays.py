@@ -42,7 +42,7 @@ def z_order(lonlat: Floats) -> Integers:
     bits = ((lonlat - low) / size * 0xFFFF).astype(np.int64)
     for shift, mask in ((8, 0x00FF00FF), (4, 0x0F0F0F0F), (2, 0x33333333), (1, 0x55555555)):
         bits = (bits | bits << shift) & mask
-    return cast(Integers, bits[:, 0] | bits[:, 1] << 1)
+    return bits[:, 0] | bits[:, 1] << 1
 
 
 def components(source: Integers, target: Integers, vertices: int) -> tuple[int, Integers]:

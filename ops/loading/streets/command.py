@@ -311,7 +311,7 @@ def _digest(path: Path, rules: Rules, streets_only: bool) -> str:
 def _check_time_zone(time_zone: str) -> None:
     try:
         ZoneInfo(time_zone)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         raise OperatorError(
             f"{time_zone} is not an IANA time zone: give a name such as Europe/London"
         ) from None

@@ -28,7 +28,8 @@ class Edges(NamedTuple):
     def length_m(self) -> Floats:
         """Return the length of each edge on the spheroid."""
         walked = np.concatenate(([0.0], np.cumsum(segment_metres(self.lonlat))))
-        return walked[self.spans[:, 1]] - walked[self.spans[:, 0]]
+        lengths: Floats = walked[self.spans[:, 1]] - walked[self.spans[:, 0]]
+        return lengths
 
 
 def split(edges: Edges, is_kept: Flags) -> Edges:

@@ -94,7 +94,7 @@ class Streets:
     @property
     def is_connected(self) -> Flags:
         """For each edge, whether it belongs to the largest connected component."""
-        return cast(Flags, self.component == 1)
+        return self.component == 1
 
 
 def read(

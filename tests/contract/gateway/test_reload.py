@@ -69,5 +69,5 @@ def _post_with_retry(client: httpx.Client) -> httpx.Response:
     """POST without an idempotency key, and retry once if the keep-alive connection was closed."""
     try:
         return client.post("/rpc/count_call", json={})
-    except (httpx.RemoteProtocolError, httpx.ReadError, httpx.WriteError):
+    except httpx.RemoteProtocolError, httpx.ReadError, httpx.WriteError:
         return client.post("/rpc/count_call", json={})

@@ -12,7 +12,7 @@ def fill(queue: Lanes, count: int, is_priority: bool = False) -> None:
         assert queue.enter(is_priority)
 
 
-async def waits(queue: Lanes, is_priority: bool = False) -> "asyncio.Task[None]":
+async def waits(queue: Lanes, is_priority: bool = False) -> asyncio.Task[None]:
     task = asyncio.create_task(queue.wait(is_priority))
     await asyncio.sleep(0)
     assert not task.done()

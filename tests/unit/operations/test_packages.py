@@ -70,9 +70,7 @@ class Machine:
     @property
     def added(self) -> list[str]:
         [line] = [line for line in self.commands if "apt-get install" in line]
-        return [
-            word for word in line.split() if word.startswith(("postgresql-", *OTHERS))
-        ]
+        return [word for word in line.split() if word.startswith(("postgresql-", *OTHERS))]
 
 
 def server(major: int) -> list[str]:

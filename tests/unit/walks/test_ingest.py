@@ -61,7 +61,7 @@ async def settle() -> None:
         await asyncio.sleep(0)
 
 
-def post(collector: GroupCommit, *bodies: str) -> list["asyncio.Task[str | None]"]:
+def post(collector: GroupCommit, *bodies: str) -> list[asyncio.Task[str | None]]:
     return [asyncio.create_task(collector.record(CALLER, body, 10)) for body in bodies]
 
 

@@ -12,6 +12,7 @@ import { language, t } from "../shared/words.js";
 import { onPersonLeft } from "../state/person.js";
 import { change, onState, refresh, state } from "../state/state.js";
 
+/** @type {{lon: number, lat: number} | null | undefined} */
 let near = null;
 const field = new PlaceField("place", { near: () => near, onplace: () => null });
 

@@ -8,6 +8,7 @@ import { openMap } from "./map.js";
 const streets = /** @type {HTMLElement} */ (document.getElementById("streets"));
 /** The map of an alert stays around the walker, gives her the pin, and shows no risks. */
 const isAlert = "isAlert" in streets.dataset;
+/** @type {ReturnType<typeof open> | null} */
 let opening = null;
 let drawnPlan = "null";
 
