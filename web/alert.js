@@ -5,7 +5,7 @@ var LATE_MS = 60000;
 // This many messages are shown above the buttons. The rest come below, so that they cannot push the buttons off the screen.
 var FIRST_MESSAGES = 3;
 var last = "alert_by_link";
-var known = null;
+var known = /** @type {any} */ (null);
 var isOver = false;
 var isWaiting = false;
 var isConfirming = false;

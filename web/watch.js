@@ -2,14 +2,14 @@
 // Reconnect after this long without data. The server sends a keep-alive every 25 s.
 var SILENT_MS = 40000;
 var STREAM_LIMIT = 1000000; // The browser buffers the whole stream, so it is reopened after this many characters.
-var walk = null;
+var walk = /** @type {any} */ (null);
 var path = [];
 // The sequence number (`seq`) up to which this page has the complete path. Requests send it as
 // `last_seq`. It is advanced only by snapshots (responses with the walk's full state), and not by
 // positions from the event stream, because a phone may upload older positions late.
 var through = 0;
 var heardAt = 0;
-var stream = null;
+var stream = /** @type {any} */ (null);
 var isFailing = false;
 // The street addresses of the walker's position (`place`) and destination (`goal`). `text` is the
 // address, and `asked` has the coordinates for which it was looked up.

@@ -54,7 +54,7 @@ class Signing:
             "exp": now + TOKEN_LIFETIME,
             "jti": str(uuid.uuid4()),
         }
-        return jwt.encode(claims, key.private, ALGORITHM, headers={"kid": key.kid})
+        return jwt.encode(claims, jwt.Key.load(key.private, ALGORITHM), headers={"kid": key.kid})
 
     def verifying(self, kid: object) -> Ed25519PublicKey | None:
         """Return the published public key with this id, or None."""

@@ -145,7 +145,7 @@ class Tokens:
         header = _object(base64url_decode(head), "header")
         algorithm, kid = header.get("alg"), header.get("kid")
         if algorithm == "HS256" and self._secret:
-            return _Key(self._secret, "HS256")
+            return _Key(jwt.Key.load(self._secret, "HS256"), "HS256")
         if not isinstance(algorithm, str) or algorithm not in ALGORITHMS:
             unsecured = "JWT is unsecured but expected 'alg' was not 'none'"
             details = unsecured if algorithm == "none" else None
@@ -159,7 +159,8 @@ class Tokens:
             own = self._signing.verifying(kid)
             if own is None:
                 raise _no_key()
-            return _Key(own, ALGORITHM, _Issuer(self._signing.issuer, (self._signing.audience,)))
+            ours = _Issuer(self._signing.issuer, (self._signing.audience,))
+            return _Key(jwt.Key.load(own, ALGORITHM), ALGORITHM, ours)
         key_set, issuer = self._key_set, None
         if isinstance(claimed, str) and canonical(claimed) in self._issuers:
             known, key_set = self._issuers[canonical(claimed)]
@@ -225,7 +226,7 @@ class _Issuer:
 class _Key:
     """A key that verifies tokens."""
 
-    value: Any
+    value: jwt.Key | jwt.PyJWK
     algorithm: str
     issuer: _Issuer | None = None
     """The issuer that the key belongs to. It is None for the shared secret and for the keys at

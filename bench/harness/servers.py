@@ -103,4 +103,4 @@ def api(servers: Pair, redis: TestCluster | None = None) -> Iterator[int]:
 def access_token(person: str) -> str:
     """Return a token that processes with `settings_for` accept for two hours."""
     claims = {"role": "authenticated", "sub": person, "exp": int(time.time()) + 7200}
-    return jwt.encode(claims, SECRET, "HS256")
+    return jwt.encode(claims, jwt.Key.load(SECRET, "HS256"))

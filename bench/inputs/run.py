@@ -76,7 +76,7 @@ class Scene:
 
 def _bearer(person: uuid.UUID, secret: str) -> dict[str, str]:
     claims = {"role": "authenticated", "sub": str(person), "exp": time.time() + 3600}
-    return {"authorization": f"Bearer {jwt.encode(claims, secret)}"}
+    return {"authorization": f"Bearer {jwt.encode(claims, jwt.Key.load(secret, 'HS256'))}"}
 
 
 def replies(scene: Scene) -> Iterator[Result]:

@@ -117,7 +117,7 @@ async def session() -> AsyncIterator[AsyncSession]:
 def person(authorization: Annotated[str, Header()]) -> uuid.UUID:
     """Verify the token, and return its user id."""
     try:
-        claims = jwt.decode(authorization[7:], os.environ["RPC_SECRET"], algorithms=["HS256"])
+        claims = jwt.decode(authorization[7:], jwt.Key.load(os.environ["RPC_SECRET"], "HS256"))
     except jwt.PyJWTError:
         raise HTTPException(401, "invalid token") from None
     return uuid.UUID(claims["sub"])

@@ -41,9 +41,8 @@ class Account:
         claims = {"iss": self.email, "scope": _SCOPE, "aud": _AUDIENCE}
         assertion = jwt.encode(
             {**claims, "iat": now, "exp": now + _ASSERTION_S},
-            self.key,
-            "RS256",
-            {"kid": self.key_id},
+            jwt.Key.load(self.key, "RS256"),
+            headers={"kid": self.key_id},
         )
         return {"grant_type": _GRANT, "assertion": assertion}
 

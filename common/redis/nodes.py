@@ -9,7 +9,7 @@ import ssl
 from typing import Any
 
 from redis import exceptions
-from redis.asyncio.cluster import ClusterNode, NodesManager, PipelineCommand
+from redis.asyncio.cluster import ClusterNode, NodesManager
 from redis.asyncio.connection import SSLConnection
 from redis.cluster import PRIMARY
 from redis.crc import REDIS_CLUSTER_HASH_SLOTS
@@ -103,19 +103,6 @@ async def ask_for_shards(nodes: list[ClusterNode]) -> list[Any]:
             if shards:
                 return shards
     raise failures[0] if failures else exceptions.ClusterError("the cluster is not set up")
-
-
-async def ask_importing(node: ClusterNode, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
-    """Run a command on a node that is still importing the key's slot from another node.
-
-    Such a node accepts the command only directly after ASKING on the same connection, so both are
-    sent in one pipeline.
-    """
-    command = PipelineCommand(1, *args, **options)
-    await node.execute_pipeline([PipelineCommand(0, "ASKING"), command])
-    if isinstance(command.result, Exception):
-        raise command.result
-    return command.result
 
 
 def keep_connections(nodes: list[ClusterNode]) -> None:

@@ -12,7 +12,6 @@ from redis.asyncio.cluster import ClusterNode, PipelineCommand
 
 from common.redis import timeouts
 from common.redis.deadline import Deadline
-from common.redis.nodes import ask_importing
 
 CONNECTIONS = 32
 """The maximum number of commands that run alone on one node. Further commands wait in a queue, and
@@ -61,9 +60,7 @@ class Sender:
             if timeouts.extra_s():
                 # A stalled node would run the command later, although its request was refused.
                 await node.execute_command("PING")
-            if is_asking:
-                return await ask_importing(node, args, options)
-            return await node.execute_command(*args, **options)
+            return await node.execute_command(*args, asking=is_asking, **options)
 
     async def _send_all(self, node: ClusterNode, timeout_s: float) -> None:
         waiting, _ = self._queues[id(node)]

@@ -21,9 +21,11 @@ def sign(known: Settings, claims: Mapping[str, object], lifetime_s: int) -> str 
     if known.jwt_audience is not None:
         timed["aud"] = known.jwt_audience
     if known.jwt_secret is not None:
-        return jwt.encode(timed, known.jwt_secret.get_secret_value(), "HS256")
+        return jwt.encode(timed, jwt.Key.load(known.jwt_secret.get_secret_value(), "HS256"))
     key = signing_keys.signing(signing_keys.read(known.signing_keys_directory), now)
     if key is None:
         return None
     ours = {"iss": known.issuer, "aud": "saferoute", "sub": str(uuid.uuid4()), **timed}
-    return jwt.encode(ours, key.private, signing_keys.ALGORITHM, headers={"kid": key.kid})
+    return jwt.encode(
+        ours, jwt.Key.load(key.private, signing_keys.ALGORITHM), headers={"kid": key.kid}
+    )

@@ -137,7 +137,7 @@ def _token(claims: Mapping[str, Any]) -> str:
     algorithm = claims.get("$alg", "HS256")
     if algorithm == "none":
         return jwt.encode(known, None, algorithm) + "x"
-    return jwt.encode(known, _OTHER_SECRET if "$key" in claims else SECRET, algorithm)
+    return jwt.encode(known, jwt.Key.load(_OTHER_SECRET if "$key" in claims else SECRET, algorithm))
 
 
 def _parsed(answer: httpx.Response) -> Any:

@@ -28,7 +28,7 @@ def test_during_an_issuer_outage_a_new_process_verifies_an_sos_with_stored_keys(
         json.dumps({"keys": [jwt.algorithms.ECAlgorithm.to_jwk(KEY.public_key(), True)]})
     )
     claims = {"iss": ISSUER, "aud": "walks", "sub": "anna", "exp": time.time() + 600}
-    anna = {"authorization": f"Bearer {jwt.encode(claims, KEY, 'ES256')}"}
+    anna = {"authorization": f"Bearer {jwt.encode(claims, jwt.Key.load(KEY, 'ES256'))}"}
     handler = partial(SimpleHTTPRequestHandler, directory=tmp_path)
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as issuer:
         threading.Thread(target=issuer.serve_forever, args=[0.01], daemon=True).start()

@@ -84,25 +84,37 @@ def unsigned(claims: dict[str, object]) -> str:
 
 
 CLAIMS: dict[str, object] = {"role": "authenticated", "sub": WALKER}
-GOOD = jwt.encode(CLAIMS, SECRET, "HS256")
+GOOD = jwt.encode(CLAIMS, jwt.Key.load(SECRET, "HS256"))
 
 
 @pytest.mark.parametrize(
     ("token", "code"),
     [
         (unsigned(CLAIMS), "PGRST301"),
-        (jwt.encode(CLAIMS, "another-secret-of-more-than-32-characters", "HS256"), "PGRST301"),
-        (jwt.encode(CLAIMS, SECRET * 2, "HS512"), "PGRST301"),
+        (
+            jwt.encode(CLAIMS, jwt.Key.load("another-secret-of-more-than-32-characters", "HS256")),
+            "PGRST301",
+        ),
+        (jwt.encode(CLAIMS, jwt.Key.load(SECRET * 2, "HS512")), "PGRST301"),
         (GOOD[:-4] + ("AAAA" if GOOD[-4:] != "AAAA" else "BBBB"), "PGRST301"),
         (GOOD.rpartition(".")[0] + ".", "PGRST301"),
         (GOOD + ".x", "PGRST301"),
         ("a.b", "PGRST301"),
         ("é.é.é".encode().decode("latin-1"), "PGRST301"),
-        (jwt.encode({**CLAIMS, "exp": 0}, SECRET, "HS256"), "PGRST303"),
-        (jwt.encode({**CLAIMS, "exp": int(time.time()) - 60}, SECRET, "HS256"), "PGRST303"),
-        (jwt.encode({**CLAIMS, "nbf": int(time.time()) + 3600}, SECRET, "HS256"), "PGRST303"),
-        (jwt.encode({**CLAIMS, "iat": int(time.time()) + 3600}, SECRET, "HS256"), "PGRST303"),
-        (jwt.encode({"role": ["authenticated"]}, SECRET, "HS256"), "PGRST303"),
+        (jwt.encode({**CLAIMS, "exp": 0}, jwt.Key.load(SECRET, "HS256")), "PGRST303"),
+        (
+            jwt.encode({**CLAIMS, "exp": int(time.time()) - 60}, jwt.Key.load(SECRET, "HS256")),
+            "PGRST303",
+        ),
+        (
+            jwt.encode({**CLAIMS, "nbf": int(time.time()) + 3600}, jwt.Key.load(SECRET, "HS256")),
+            "PGRST303",
+        ),
+        (
+            jwt.encode({**CLAIMS, "iat": int(time.time()) + 3600}, jwt.Key.load(SECRET, "HS256")),
+            "PGRST303",
+        ),
+        (jwt.encode({"role": ["authenticated"]}, jwt.Key.load(SECRET, "HS256")), "PGRST303"),
     ],
 )
 def test_invalid_tokens_are_refused(client: httpx.Client, token: str, code: str) -> None:

@@ -35,7 +35,7 @@ class People:
 def token(user_id: str, secret: str = SECRET) -> str:
     """Return a JWT for a user that is valid for an hour."""
     claims = {"role": "authenticated", "sub": user_id, "exp": int(time.time()) + 3600}
-    return jwt.encode(claims, secret, "HS256")
+    return jwt.encode(claims, jwt.Key.load(secret, "HS256"))
 
 
 Contact = tuple[str, int | None]

@@ -164,4 +164,4 @@ def bearer(role: str | None = "authenticated", **claims: Any) -> dict[str, str]:
     """Return the Authorization header of a token with these claims, valid for an hour."""
     payload = {"role": role, "exp": int(time.time()) + 3600, **claims}
     known = {name: value for name, value in payload.items() if value is not None}
-    return {"Authorization": f"Bearer {jwt.encode(known, SECRET, 'HS256')}"}
+    return {"Authorization": f"Bearer {jwt.encode(known, jwt.Key.load(SECRET, 'HS256'))}"}

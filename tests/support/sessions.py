@@ -17,7 +17,7 @@ def expired(tokens: dict[str, Any], folder: Path, hours: float) -> dict[str, str
     claims["exp"] = int(time.time() - hours * 3600)
     claims["iat"] = claims["exp"] - 900
     key = signing_keys.read(folder)[0]
-    token = jwt.encode(claims, key.private, "EdDSA", headers={"kid": key.kid})
+    token = jwt.encode(claims, jwt.Key.load(key.private, "EdDSA"), headers={"kid": key.kid})
     return {"Authorization": f"Bearer {token}"}
 
 

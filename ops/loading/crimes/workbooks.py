@@ -62,7 +62,8 @@ def sheets(stream: IO[bytes]) -> Iterator[tuple[str, Iterator[Row]]]:
         book = CalamineWorkbook.from_filelike(_without_stray_cells(io.BytesIO(stream.read())))
         for sheet in book.sheets_metadata:
             if sheet.visible is SheetVisibleEnum.Visible:
-                yield sheet.name, _rows(book.get_sheet_by_name(sheet.name))
+                cells = book.get_sheet_by_name(sheet.name, load_merged_cells=False)
+                yield sheet.name, _rows(cells)
     except PasswordError as error:
         raise FileError(f"is protected by a password: {_SAVE}") from error
     except CalamineError as error:

@@ -40,7 +40,7 @@ def test_a_providers_user_needs_a_verified_address_or_a_provider_that_admits_all
 ) -> None:
     def status(issuer: str, **more: object) -> int:
         claims = {"iss": issuer, "aud": "walks", "sub": "new", "exp": time.time() + 600, **more}
-        headers = {"authorization": f"Bearer {jwt.encode(claims, KEY, 'ES256')}"}
+        headers = {"authorization": f"Bearer {jwt.encode(claims, jwt.Key.load(KEY, 'ES256'))}"}
         return httpx.post(api.rpc("my_places"), headers=headers).status_code
 
     keys = {"keys": [jwt.algorithms.ECAlgorithm.to_jwk(KEY.public_key(), True)]}

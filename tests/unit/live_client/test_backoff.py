@@ -29,7 +29,7 @@ async def test_positions_back_off_but_an_sos_does_not(monkeypatch: pytest.Monkey
 
     monkeypatch.setattr(outbox.random, "random", lambda: 0.99)
     monkeypatch.setattr(asyncio, "sleep", lambda s: retries.get() if 2 < s < 3 else sleep(s))
-    token = jwt.encode({"sub": str(uuid4())}, "s" * 32)
+    token = jwt.encode({"sub": str(uuid4())}, jwt.Key.load("s" * 32, "HS256"))
     api = SafeRoute("http://127.0.0.1", token=token, transport=httpx.MockTransport(refuse))
     await play(api)
     assert 6 <= paths["/rpc/record_points"] <= 16

@@ -98,7 +98,10 @@ def claims(provider: Provider, **changes: Any) -> dict[str, Any]:
 def signed(content: dict[str, Any], key: Any = KEY, kid: str | None = "1") -> bytes:
     payload = json.dumps(content).encode()
     headers = {"kid": kid} if kid else None
-    return b"Bearer " + jwt.api_jws.encode(payload, key, "ES256", headers=headers).encode()
+    return (
+        b"Bearer "
+        + jwt.api_jws.encode(payload, jwt.Key.load(key, "ES256"), headers=headers).encode()
+    )
 
 
 async def refused(tokens: Tokens, token: bytes, status: int = 401) -> None:

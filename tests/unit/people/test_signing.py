@@ -151,7 +151,9 @@ async def test_our_token_with_a_missing_or_wrong_claim_is_refused(
     def signed(claims: dict[str, object]) -> str:
         payload = json.dumps({name: value for name, value in claims.items() if value is not None})
         headers = {"kid": key.kid}
-        return jwt.api_jws.encode(payload.encode(), key.private, "EdDSA", headers=headers)
+        return jwt.api_jws.encode(
+            payload.encode(), jwt.Key.load(key.private, "EdDSA"), headers=headers
+        )
 
     token = Signing(known).token(PERSON, SESSION)
     assert token is not None
@@ -170,10 +172,10 @@ async def test_forged_tokens_are_refused(known: Settings) -> None:
     for kid in (key.kid, elsewhere.kid, None):
         headers = {"kid": kid} if kid else {}
         assert not await accepted(
-            tokens, jwt.encode(claims, elsewhere.private, "EdDSA", headers=headers)
+            tokens, jwt.encode(claims, jwt.Key.load(elsewhere.private, "EdDSA"), headers=headers)
         )
     public = key.public_jwk["x"]
-    hs256 = jwt.encode(claims, public, "HS256", headers={"kid": key.kid})
+    hs256 = jwt.encode(claims, jwt.Key.from_secret(public), headers={"kid": key.kid})
     assert not await accepted(tokens, hs256)
     unsigned = jwt.encode(claims, None, "none", headers={"kid": key.kid})  # type: ignore[arg-type]
     assert not await accepted(tokens, unsigned)

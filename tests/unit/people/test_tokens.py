@@ -71,7 +71,7 @@ async def test_without_a_bearer_token_the_caller_is_anonymous() -> None:
 
 
 async def test_without_keys_every_token_is_refused() -> None:
-    assert await code(verifier(), jwt.encode(CLAIMS, SECRET, "HS256")) == "PGRST301"
+    assert await code(verifier(), jwt.encode(CLAIMS, jwt.Key.load(SECRET, "HS256"))) == "PGRST301"
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ async def test_without_keys_every_token_is_refused() -> None:
 async def test_each_supported_algorithm_is_accepted(
     key_set: str, key: Any, algorithm: str, kid: str
 ) -> None:
-    token = jwt.encode(CLAIMS, key, algorithm, headers={"kid": kid})
+    token = jwt.encode(CLAIMS, jwt.Key.load(key, algorithm), headers={"kid": kid})
     assert (await caller(verifier(jwks_url=key_set), token)).role == "authenticated"
 
 
@@ -96,34 +96,30 @@ async def test_a_key_is_accepted_only_for_its_own_algorithm(key_set: str) -> Non
     pem = RSA.public_key().public_bytes(
         serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
     )
-    signer = jwt.algorithms.HMACAlgorithm(jwt.algorithms.HMACAlgorithm.SHA256)
-    signed = jwt.api_jws.PyJWS()
-    signed._algorithms["HS256"] = signer
-    signer.prepare_key = lambda key: key if isinstance(key, bytes) else key.encode()  # type: ignore[method-assign]
-    confused = signed.encode(json.dumps(CLAIMS).encode(), pem, "HS256", headers={"kid": "rsa"})
+    confused = jwt.encode(CLAIMS, jwt.Key.from_secret(pem), headers={"kid": "rsa"})
     assert await code(verify, confused) == "PGRST301"
-    symmetric = jwt.encode(CLAIMS, SECRET, "HS256", headers={"kid": "symmetric"})
+    symmetric = jwt.encode(CLAIMS, jwt.Key.load(SECRET, "HS256"), headers={"kid": "symmetric"})
     assert await code(verify, symmetric) == "PGRST301"
-    crossed = jwt.encode(CLAIMS, EC, "ES256", headers={"kid": "rsa"})
+    crossed = jwt.encode(CLAIMS, jwt.Key.load(EC, "ES256"), headers={"kid": "rsa"})
     assert await code(verify, crossed) == "PGRST301"
     for kid, algorithm in (("rsa for PS384", "PS512"), ("rsa for encryption", "RS256")):
-        other = jwt.encode(CLAIMS, RSA, algorithm, headers={"kid": kid})
+        other = jwt.encode(CLAIMS, jwt.Key.load(RSA, algorithm), headers={"kid": kid})
         assert await code(verify, other) == "PGRST301"
     unsecured = jwt.encode(CLAIMS, None, "none", headers={"kid": "rsa"})
     assert await code(verify, unsecured) == "PGRST301"
-    unknown = jwt.encode(CLAIMS, RSA, "RS256", headers={"kid": "nosuch"})
+    unknown = jwt.encode(CLAIMS, jwt.Key.load(RSA, "RS256"), headers={"kid": "nosuch"})
     assert await code(verify, unknown) == "PGRST301"
 
 
 @pytest.mark.parametrize("algorithm", [[], {}, 5, None])
 async def test_a_token_whose_alg_header_is_not_a_string_is_refused(algorithm: object) -> None:
-    head, _, rest = jwt.encode(CLAIMS, RSA, "RS256").partition(".")
+    head, _, rest = jwt.encode(CLAIMS, jwt.Key.load(RSA, "RS256")).partition(".")
     head = base64.urlsafe_b64encode(json.dumps({"alg": algorithm}).encode()).decode().rstrip("=")
     assert await code(verifier(), f"{head}.{rest}") == "PGRST301"
 
 
 async def test_an_unreachable_issuer_gives_503() -> None:
-    token = jwt.encode(CLAIMS, RSA, "RS256", headers={"kid": "rsa"})
+    token = jwt.encode(CLAIMS, jwt.Key.load(RSA, "RS256"), headers={"kid": "rsa"})
     with pytest.raises(RequestError) as raised:
         await caller(verifier(jwks_url="http://127.0.0.1:9/keys"), token)
     assert raised.value.status == 503
@@ -133,7 +129,7 @@ async def test_a_cached_token_still_expires(monkeypatch: pytest.MonkeyPatch) -> 
     now = 1_800_000_000.0
     monkeypatch.setattr(tokens.time, "time", lambda: now)
     verify = verifier(jwt_secret=SECRET)
-    token = jwt.encode({**CLAIMS, "exp": now + 60}, SECRET, "HS256")
+    token = jwt.encode({**CLAIMS, "exp": now + 60}, jwt.Key.load(SECRET, "HS256"))
     assert (await caller(verify, token)).role == "authenticated"
     now += 60 + tokens.CLOCK_SKEW - 1
     assert (await caller(verify, token)).role == "authenticated"
@@ -147,7 +143,9 @@ async def test_a_cached_token_still_expires(monkeypatch: pytest.MonkeyPatch) -> 
 )
 async def test_the_audience_must_match(audience: object, is_accepted: bool) -> None:
     verify = verifier(jwt_secret=SECRET, jwt_audience="walks")
-    token = jwt.api_jws.encode(json.dumps({**CLAIMS, "aud": audience}).encode(), SECRET, "HS256")
+    token = jwt.api_jws.encode(
+        json.dumps({**CLAIMS, "aud": audience}).encode(), jwt.Key.load(SECRET, "HS256")
+    )
     if is_accepted:
         assert (await caller(verify, token)).role == "authenticated"
     else:

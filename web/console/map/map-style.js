@@ -238,7 +238,7 @@ const KEEP_CLEAR = {
  * @param {number} time The time whose closures are shown, in milliseconds since 1970.
  * @param {any} ownStyle The operator's map style, if there is one. It replaces our base map and streets.
  */
-export function styleOf(colours, { streets, risk, incidents, base, local }, { walks, way }, time, ownStyle = null) {
+export function styleOf(colours, { streets, risk, incidents, base, local }, { walks, way }, time, ownStyle = /** @type {any} */ (null)) {
   /** @type {any[]} */
   const layers = [{ id: "ground", type: "background", paint: { "background-color": colours.ground } }];
   const sources = { walks: { type: "geojson", data: walks }, way: { type: "geojson", data: way } };
