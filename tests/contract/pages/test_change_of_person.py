@@ -39,6 +39,14 @@ async def move_in(town: Town, phone: Phone) -> tuple[str, dict[str, str]]:
     return number, {"Authorization": f"Bearer {tokens['access_token']}"}
 
 
+async def sign_out(phone: Phone) -> None:
+    """Sign out, and agree to lose the place that she keeps away from."""
+    await phone.tap("Sign out")
+    await expect(phone.page.locator("dialog[open]")).to_be_visible()
+    await phone.tap("Sign out")
+    await expect(phone.page.locator("#account")).to_have_text("Sign in")
+
+
 async def left_over(page: Page) -> list[str]:
     found = await page.evaluate(SHOWN) + await page.evaluate(EVERYTHING_STORED)
     return [word for word in HERS if word in found]
@@ -72,6 +80,21 @@ async def test_a_session_that_is_ended_from_afar_leaves_only_that_a_walk_runs(
     await expect(page.locator("#way-to")).to_contain_text("home")
 
 
+async def test_an_answer_that_another_tab_stores_just_after_the_sign_out_is_erased_too(
+    town: Town, phone: Phone
+) -> None:
+    """A tab in another process sees changes to localStorage a moment late."""
+    page = phone.page
+    await move_in(town, phone)
+    await page.wait_for_function("() => localStorage['saferoute.contacts']")
+    late = await page.evaluate("localStorage['saferoute.contacts']")
+    await sign_out(phone)
+    await page.evaluate("late => localStorage['saferoute.contacts'] = late", late)
+    await wake(page)
+    await page.wait_for_function("() => !localStorage['saferoute.contacts']", timeout=5000)
+    assert await left_over(page) == []
+
+
 async def test_the_next_person_sees_nothing_of_hers_and_gets_his_language(
     town: Town, phone: Phone
 ) -> None:
@@ -79,9 +102,7 @@ async def test_the_next_person_sees_nothing_of_hers_and_gets_his_language(
     await move_in(town, phone)
     await page.goto(f"{phone.url}/contacts")
     await expect(page.locator("#from-name")).to_have_value("Zoë")
-    await phone.tap("Sign out")
-    await phone.tap("Sign out")
-    await expect(page.locator("#account")).to_have_text("Sign in")
+    await sign_out(phone)
     number, tokens = new_account(town)
     german = "update core.users set language = 'de' where user_id = %s"
     town.database.execute(german, [tokens["user_id"]])

@@ -20,6 +20,8 @@ const OF_THE_DEVICE = [
 ];
 /** Somebody else may have ended her session while she is in danger, so these stay until she signs out or another person signs in. */
 const FOR_AN_ALARM = ["alert", "deadline", "hasCode", "push"];
+/** Copies of the server's answers, which a guest never has. */
+const FROM_THE_SERVER = ["contacts", "invited", "unreachable", "places"];
 
 /** Return whether the first owner's places and contacts must go. @param {Owner} before @param {Owner} after */
 export const hasLeft = (before, after) => before.isSignedIn && !(after.isSignedIn && after.person === before.person);
@@ -55,6 +57,10 @@ export async function handOverDevice(after) {
   }
   if (hasLeft(before, after)) {
     eraseFrom("localStorage", (key) => !OF_THE_DEVICE.includes(key) && !FOR_AN_ALARM.includes(key));
+  }
+  // Another tab sees the stamp a moment late, and may have stored an answer after the erasure.
+  if (!after.isSignedIn) {
+    eraseFrom("localStorage", (key) => FROM_THE_SERVER.includes(key));
   }
   // The stamp comes last, so that the next page completes an erasure that was interrupted.
   remember("owner", after);
