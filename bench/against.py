@@ -21,6 +21,7 @@ from bench.harness.cities import SHARED
 from bench.harness.processes import PYTHON, temporary_folder
 from bench.report import Result, show
 from common.system.paths import REPOSITORY
+from tests.support.earlier_libraries import link_libraries
 
 Figures = dict[tuple[str, str], float]
 """The values of one run, by name and unit."""
@@ -43,6 +44,7 @@ def checked_out(commit: str) -> Iterator[Path]:
         for installed in REPOSITORY.glob("bench/*/*/node_modules"):
             if (link := clone / installed.relative_to(REPOSITORY)).parent.exists():
                 link.symlink_to(installed)
+        link_libraries(clone)
         yield clone
 
 

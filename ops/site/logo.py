@@ -28,7 +28,9 @@ def icons(file: Path) -> list[bytes]:
         square = ImageOps.pad(opaque, (size, size), Image.Resampling.LANCZOS, background)
         content = BytesIO()
         # A palette keeps even a photograph small, and the smallest size is a part of each page.
-        square.convert("RGB").quantize().save(content, "PNG", optimize=True, icc_profile=None)
+        # Pillow's default method would turn white into grey.
+        colours = square.convert("RGB").quantize(method=Image.Quantize.MEDIANCUT)
+        colours.save(content, "PNG", optimize=True, icc_profile=None)
         found.append(content.getvalue())
     return found
 

@@ -122,7 +122,7 @@ def test_a_port_in_use_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         with stranger:
             assert stranger.stdout is not None
             stranger.stdout.readline()
-            said = r"Port 15432 of host b is taken by another program \(\w+, process {}\)"
+            said = r"Port 15432 of host b is taken by another program \([\w.]+, process {}\)"
             with pytest.raises(OperatorError, match=said.replace("{}", str(stranger.pid))):
                 startup.up(cluster)
             assert namespaces.processes(cluster.inventory, host) == [stranger.pid]

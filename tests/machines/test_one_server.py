@@ -23,7 +23,7 @@ import pytest
 from common.system.paths import REPOSITORY
 from ops.servers import sizing
 from tests.machines.machine import Machine, copies
-from tests.matrix.chroot import CACHE, Chroot, chroot, mirror
+from tests.matrix.chroot import CACHE, PYTHON, Chroot, chroot, mirror
 from tests.migration.releases import OLDER, PREVIOUS, code_of
 from tests.support import named_town
 from tests.support.certificates import write_certificate
@@ -302,7 +302,8 @@ def test_an_earlier_release_is_upgraded_with_an_open_alert(server: Machine, rele
     town = named_town.write(server.root / "root").name
     server.run(
         f"{offline}; cat /root/previous/fullchain.pem >> /etc/ssl/certs/ca-certificates.crt\n"
-        f"{MAIL} make -s up PUBLIC={URL} OSM=/root/{town} OPTIONS='--certificate /root/previous'",
+        f"{MAIL} make -s up PYTHON={PYTHON} PUBLIC={URL} OSM=/root/{town}"
+        " OPTIONS='--certificate /root/previous'",
         400,
     )
     shutil.copy(TRAFFIC, server.root / "root/traffic.py")

@@ -25,6 +25,7 @@ from ops.database.schema import sources
 from ops.database.schema.migrations import known
 from ops.database.schema.upgrade import bring_up_to_date, state_of
 from tests.migration.releases import DATABASE, PREVIOUS, START, code_of, environment, server_of
+from tests.support.earlier_libraries import link_libraries
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
@@ -108,6 +109,7 @@ def server(cluster_directory: Path) -> Iterator[Primary]:
 
 @pytest.fixture
 def platform(server: Primary, redis_cluster: TestCluster, tmp_path: Path) -> Iterator[Platform]:
+    link_libraries(code_of(PREVIOUS))
     api_port, live_port = free_port(), free_port()
     settings = {
         **environment(),

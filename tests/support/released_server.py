@@ -14,6 +14,7 @@ import httpx
 
 from ops.servers.supervision import Supervisor
 from tests.support import named_town
+from tests.support.earlier_libraries import link_libraries
 from tests.support.links import add_link, add_links
 from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, polling
@@ -113,6 +114,7 @@ def serving(release: str, folder: Path, *, has_standby: bool = False) -> Iterato
     stack = Stack(folder / "state", four_ports())
     server = Server(stack, folder / "clone", folder / "calls", has_standby)
     check_out(server.clone, release)
+    libraries = link_libraries(server.clone)
     try:
         # The self-test calls the public address, so that must be a port of this test's own.
         public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
@@ -128,6 +130,8 @@ def serving(release: str, folder: Path, *, has_standby: bool = False) -> Iterato
                     links = add_links(admin, walker)
                 with polling(url, links, server.log):
                     assert not failed(server.calls_after(0))
+                    for link in libraries:
+                        link.unlink()
                     check_out(server.clone, None)
                     yield server
             finally:

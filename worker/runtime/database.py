@@ -1,5 +1,6 @@
 """The workers' database access: calls to the functions of schema `tasks`, on the primary."""
 
+import atexit
 import os
 import select
 from collections.abc import Iterator
@@ -131,8 +132,8 @@ def _pool() -> ConnectionPool[psycopg.Connection[Any]]:
 
 
 @cache
-def _opened(_process: int) -> ConnectionPool[psycopg.Connection[Any]]:
-    return ConnectionPool(
+def _opened(process: int) -> ConnectionPool[psycopg.Connection[Any]]:
+    pool = ConnectionPool(
         settings().worker_conninfo,
         min_size=1,
         max_size=_CONNECTIONS,
@@ -142,3 +143,6 @@ def _opened(_process: int) -> ConnectionPool[psycopg.Connection[Any]]:
         name="tasks",
         kwargs={"autocommit": True, "application_name": "saferoute worker"},
     )
+    # Python cannot join the pool's threads any more when it finalizes the pool.
+    atexit.register(lambda: os.getpid() == process and pool.close(timeout=0))
+    return pool
