@@ -185,11 +185,12 @@ def wal_record_bytes(data: Path, since: str, until: str) -> float:
     """Return the bytes of WAL records between two LSNs, without full-page images."""
     if since == until:
         return 0.0
+    folder = data / "pg_wal"
+    # Each switchover begins a timeline, and pg_waldump would read the first.
+    timeline = max(int(path.name[:8], 16) for path in folder.glob("[0-9A-F]" * 24))
     command: list[str | Path] = [
         cluster.bin_directory() / "pg_waldump",
-        "--stats",
-        "--path",
-        data / "pg_wal",
+        *("--stats", "--path", folder, "--timeline", str(timeline)),
     ]
     found = subprocess.run(
         [*command, "--start", since, "--end", until], capture_output=True, text=True, check=False

@@ -15,6 +15,7 @@ import httpx
 import psycopg
 import pytest
 
+from ops.plan.usage import wal_record_bytes
 from ops.servers.postgres import Server
 from ops.servers.supervision import Supervisor
 from tests.support.command import saferoute, start_saferoute
@@ -183,6 +184,16 @@ def test_a_switchover_loses_no_committed_write_and_clients_follow_the_new_primar
         psycopg.connect(stack.conninfo("analyst", "replica"))
     with psycopg.connect(stack.conninfo("analyst", "analysts")) as analyst:
         assert analyst.execute("select pg_is_in_recovery()").fetchone() == (True,)
+
+
+def test_the_planner_measures_the_wal_after_the_switchover(stack: Stack) -> None:
+    position = "select pg_current_wal_flush_lsn()::text"
+    with psycopg.connect(anywhere(stack), autocommit=True) as connection:
+        [(since,)] = connection.execute(position)
+        connection.execute("insert into written select generate_series(1, 1000)")
+        [(flushed,)] = connection.execute(position)
+    data = Path(stack.setting("SAFEROUTE_SERVERS")) / "replica"
+    assert wal_record_bytes(data, since, flushed) > 1000 * 24
 
 
 def test_removing_a_replica_deletes_its_data_and_slot(stack: Stack) -> None:

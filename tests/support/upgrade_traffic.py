@@ -36,7 +36,8 @@ def timed(function: str, url: str, token: str | None, arguments: object) -> byte
             status = response.status
             response.read()
     except urllib.error.HTTPError as refusal:
-        status, error = refusal.code, refusal.read().decode()
+        with refusal:
+            status, error = refusal.code, refusal.read().decode()
     except OSError as problem:
         status, error = 0, repr(problem)
     line = {"function": function, "status": status, "began": began, "error": error}
