@@ -195,9 +195,9 @@ def _request_routes(url: str, trip: dict[str, float]) -> dict[str, Any]:
         with urllib.request.urlopen(request, timeout=60) as answer:  # noqa: S310
             found: dict[str, Any] = json.load(answer)
     except urllib.error.HTTPError as error:
-        raise OperatorError(
-            f"safe_routes answered {error.code}: {error.read().decode(errors='replace')}"
-        ) from error
+        with error:
+            body = error.read().decode(errors="replace")
+        raise OperatorError(f"safe_routes answered {error.code}: {body}") from error
     except OSError as error:
         raise OperatorError(f"{url} does not answer: {error}") from error
     return found
