@@ -9,7 +9,6 @@ processes that start while the issuer is down.
 import asyncio
 import contextlib
 import logging
-import ssl
 import time
 from collections.abc import Callable, Coroutine
 from typing import Any
@@ -24,6 +23,7 @@ from api.callers.stored_keys import StoredKeys
 from common.http_client import TooLargeError, fetch, new_transport
 from common.settings.addresses import key_address
 from common.settings.issuers import OidcIssuer
+from common.system.authorities import public_context
 
 APART = 10.0
 """The minimum number of seconds between two fetches from one issuer."""
@@ -229,7 +229,7 @@ def _discovered(issuer: str) -> str:
 
 def _document(url: str) -> dict[str, Any]:
     # An issuer is often a company's own server, so use the system's authorities and proxy.
-    transport = new_transport(verify=ssl.create_default_context(), proxy=_proxy(url))
+    transport = new_transport(verify=public_context(), proxy=_proxy(url))
     request = fetch(transport, "GET", url, max_bytes=_SIZE_LIMIT, headers=_HEADERS)
     response, body = asyncio.run(asyncio.wait_for(request, _TIMEOUT))
     if response.is_redirect:

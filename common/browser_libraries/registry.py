@@ -3,7 +3,6 @@
 import os
 import re
 import shutil
-import ssl
 import time
 from base64 import b64decode, b64encode
 from collections.abc import Mapping
@@ -14,6 +13,7 @@ from urllib.error import HTTPError, URLError
 from urllib.parse import unquote, urlsplit
 from urllib.request import HTTPSHandler, OpenerDirector, ProxyHandler, Request, build_opener
 
+from common.system.authorities import public_context
 from common.system.paths import HOME
 
 _DEFAULT = "https://registry.npmjs.org/"
@@ -107,7 +107,7 @@ def _basic(login: str) -> str:
 
 
 def _opener(config: Mapping[str, str], host: str) -> OpenerDirector:
-    context = ssl.create_default_context()
+    context = public_context()
     # Behind a proxy that inspects TLS, a machine without Node.js may have told only pip about it.
     for file in (config.get("cafile"), *map(os.environ.get, ("NODE_EXTRA_CA_CERTS", "PIP_CERT"))):
         if file and Path(file).is_file():

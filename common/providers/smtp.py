@@ -9,6 +9,7 @@ from typing import Any
 from urllib.parse import SplitResult, unquote
 
 from common.settings.addresses import SMTP_SCHEMES
+from common.system.authorities import public_context
 
 SCHEMES = SMTP_SCHEMES
 _REPLY_S = 30.0
@@ -81,7 +82,7 @@ def _tls() -> ssl.SSLContext:
 @lru_cache(1)
 def _context(_authorities: str | None, _minute: int) -> ssl.SSLContext:
     """Load the certificate authorities once a minute. That costs more CPU than an e-mail does."""
-    return ssl.create_default_context()
+    return public_context()
 
 
 def close(server: Connection) -> None:

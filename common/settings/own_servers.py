@@ -3,6 +3,7 @@
 They are part of `common.settings.Settings`. `saferoute install` writes them.
 """
 
+import os
 import ssl
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,6 +13,8 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 import certifi
 from pydantic import AfterValidator, Field, SecretStr
 from pydantic_settings import BaseSettings
+
+from common.system.authorities import SYSTEM_FILE
 
 SslMode = Literal["disable", "prefer", "require", "verify-ca", "verify-full"]
 """The values of libpq's `sslmode` that both psycopg and asyncpg support."""
@@ -66,6 +69,8 @@ class RedisUrl:
 
 def system_authorities() -> Path:
     """Return the file with the certificate authorities that this machine trusts."""
+    if "SSL_CERT_FILE" not in os.environ and SYSTEM_FILE.exists():
+        return SYSTEM_FILE
     return Path(ssl.get_default_verify_paths().cafile or certifi.where())
 
 

@@ -103,6 +103,7 @@ def install(system: Chroot) -> None:
     system.add(
         "systemd-sysv", "dbus", "ca-certificates", "make", "curl", "pebble", "openssh-server"
     )
+    system.add("python3-venv")  # Earlier releases insist on it.
     trusted = Path("etc/ssl/certs/ca-certificates.crt")
     shutil.copy("/" / trusted, system.root / trusted)
     check_out(system.root / CLONE.lstrip("/"), None)

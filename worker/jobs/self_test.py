@@ -15,6 +15,7 @@ from tenacity import retry, retry_if_exception_type, stop_before_delay, wait_fix
 
 from common.security import own_tokens
 from common.settings import Settings, settings
+from common.system.authorities import public_context
 from common.system.paths import HOME
 from worker.app import app
 from worker.runtime import database
@@ -162,7 +163,7 @@ def _client() -> httpx.Client:
 
 def _trust() -> ssl.SSLContext:
     """Trust the machine's authorities, as `saferoute check` does, and the cluster's own."""
-    context = ssl.create_default_context()
+    context = public_context()
     if (authority := settings().tls_ca) is not None:
         context.load_verify_locations(HOME / authority)
     return context

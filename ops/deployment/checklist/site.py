@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 import httpx
 
 from common.settings import Settings
+from common.system.authorities import public_context
 from common.system.findings import Finding, Measurement
 from ops.deployment.checklist import certificates
 from ops.deployment.checklist.context import TIMEOUT_S, connect, key_ids, own_profile
@@ -38,7 +39,7 @@ def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding | Measurement
 
     The platform is recognised by finding one of `our_keys` in the JWKS that the address serves.
     """
-    host, trust = urlsplit(url).hostname, ssl.create_default_context()
+    host, trust = urlsplit(url).hostname, public_context()
     try:
         with httpx.Client(verify=trust, timeout=TIMEOUT_S) as client:
             answer = client.get(f"{url}/.well-known/jwks.json")
