@@ -3,7 +3,6 @@
 They are part of `common.settings.Settings`. `saferoute install` writes them.
 """
 
-import os
 import ssl
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,7 +13,7 @@ import certifi
 from pydantic import AfterValidator, Field, SecretStr
 from pydantic_settings import BaseSettings
 
-from common.system.authorities import SYSTEM_FILE
+from common.system.authorities import system_file
 
 SslMode = Literal["disable", "prefer", "require", "verify-ca", "verify-full"]
 """The values of libpq's `sslmode` that both psycopg and asyncpg support."""
@@ -69,9 +68,7 @@ class RedisUrl:
 
 def system_authorities() -> Path:
     """Return the file with the certificate authorities that this machine trusts."""
-    if "SSL_CERT_FILE" not in os.environ and SYSTEM_FILE.exists():
-        return SYSTEM_FILE
-    return Path(ssl.get_default_verify_paths().cafile or certifi.where())
+    return system_file() or Path(ssl.get_default_verify_paths().cafile or certifi.where())
 
 
 def _checked_redis_url(url: SecretStr) -> SecretStr:

@@ -7,11 +7,14 @@ import os
 import ssl
 from pathlib import Path
 
-SYSTEM_FILE = Path("/etc/ssl/certs/ca-certificates.crt")
+_DEBIAN_FILE = Path("/etc/ssl/certs/ca-certificates.crt")
+
+
+def system_file() -> Path | None:
+    """Return the system's list, unless there is none, or the operator has named another."""
+    return _DEBIAN_FILE if "SSL_CERT_FILE" not in os.environ and _DEBIAN_FILE.exists() else None
 
 
 def public_context() -> ssl.SSLContext:
-    """Return a context for calls to outside servers, which trusts the system's authorities too."""
-    context = ssl.create_default_context()
-    context.load_verify_locations(capath=os.environ.get("SSL_CERT_DIR") or SYSTEM_FILE.parent)
-    return context
+    """Return a context for calls to outside servers."""
+    return ssl.create_default_context(cafile=system_file())
