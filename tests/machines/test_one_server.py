@@ -110,7 +110,9 @@ def install(system: Chroot) -> None:
     steps = "deploy/local/packages.sh server && make .venv/.serving"
     # An upgrade installs the clone again, for which pip needs its build backend.
     steps += f" && .venv/bin/pip download --quiet --dest {WHEELS} setuptools"
-    # Earlier releases need packages that this one has dropped, and the server has no network.
+    # Each release needs its own packages, and the server has no network.
+    steps += f" && .venv/bin/pip download --quiet --no-deps --dest {WHEELS}"
+    steps += " -r requirements/serving.lock"
     for release in EARLIER:
         lock = f"/root/{release}.lock"
         shutil.copy(code_of(release) / "requirements/serving.lock", system.root / lock.lstrip("/"))
