@@ -143,6 +143,11 @@ def _opened(process: int) -> ConnectionPool[psycopg.Connection[Any]]:
         name="tasks",
         kwargs={"autocommit": True, "application_name": "saferoute worker"},
     )
-    # Python cannot join the pool's threads any more when it finalizes the pool.
-    atexit.register(lambda: os.getpid() == process and pool.close(timeout=0))
+
+    @atexit.register
+    def close() -> None:
+        """Close the pool now, because Python cannot join its threads when it finalizes it."""
+        if os.getpid() == process:
+            pool.close(timeout=0)
+
     return pool
