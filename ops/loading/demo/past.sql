@@ -76,9 +76,10 @@ from demo_walks as w, demo_city as c
 where w.is_kept
 group by w.day, c.walkable_bounds;
 
-insert into core.journeys (
-    journey_id, user_id, cell, started_at, ended_at, created_at, origin, destination, points_from, points_until, cells
-)
+insert into
+    core.journeys (
+        journey_id, user_id, cell, started_at, ended_at, created_at, origin, destination, points_from, points_until, cells
+    )
 select
     journey_id,
     user_id,
@@ -141,10 +142,11 @@ with alerts as (
     returning alert_id, user_id, due_at, acknowledged_at
 )
 
-insert into core.alert_deliveries (
-    delivery_id, alert_id, user_id, channel, address_digest, language, tier, state,
-    due_at, next_attempt_at, queued_at, sent_at, acknowledged_at
-)
+insert into
+    core.alert_deliveries (
+        delivery_id, alert_id, user_id, channel, address_digest, language, tier, state,
+        due_at, next_attempt_at, queued_at, sent_at, acknowledged_at
+    )
 select
     gen_random_uuid(),
     alert_id,

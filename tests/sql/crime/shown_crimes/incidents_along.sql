@@ -6,9 +6,10 @@ insert into core.crime_categories (category, severity, offence_class, is_street_
 values ('mugging', 7, 'robbery', true), ('pilfering', 1, 'property', false);
 select core.make_period('core.crime_data', '2019-11-01 UTC');
 select core.make_period('core.crime_data', '2018-11-01 UTC');
-insert into core.crime_data (
-    source, source_id, occurred_at, cell, time_precision, category, published_category, geom
-)
+insert into
+    core.crime_data (
+        source, source_id, occurred_at, cell, time_precision, category, published_category, geom
+    )
 select
     'here',
     c.id,
@@ -104,9 +105,10 @@ select is(
 delete from core.crime_data;
 create temporary table winding as
 select st_translate('SRID=32629;LINESTRING(0 0,900 700,100 1000,300 -200,800 -100,700 300)'::geometry, 530000, 4556000) as line;
-insert into core.crime_data (
-    source, source_id, occurred_at, cell, time_precision, category, published_category, geom
-)
+insert into
+    core.crime_data (
+        source, source_id, occurred_at, cell, time_precision, category, published_category, geom
+    )
 select
     'here',
     x || ' ' || y,

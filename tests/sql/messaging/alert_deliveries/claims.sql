@@ -196,10 +196,11 @@ select is((pg_temp.delivery('email')).state, 'cancelled', 'that delivery is canc
 insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth, secret) values
 (gen_random_uuid(), '00000000-0000-4000-8000-000000000009', 'web_push', 'https://x.example/push', 'key', 'key', null),
 (gen_random_uuid(), '00000000-0000-4000-8000-000000000009', 'webhook', 'https://x.example/hook', null, null, 'secret');
-insert into core.alert_deliveries (
-    delivery_id, alert_id, contact_id, channel, address, address_digest, language, tier, due_at, next_attempt_at,
-    claim_id, claimed_until, attempts, endpoint_id, from_name
-)
+insert into
+    core.alert_deliveries (
+        delivery_id, alert_id, contact_id, channel, address, address_digest, language, tier, due_at, next_attempt_at,
+        claim_id, claimed_until, attempts, endpoint_id, from_name
+    )
 select
     gen_random_uuid(),
     '00000000-0000-7000-8000-000000000001',

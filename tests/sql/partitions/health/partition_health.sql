@@ -74,9 +74,10 @@ reset role;
 select is(pg_temp.health(), 'green', 'premake fills gaps');
 call pg_temp.drop_days(-3, -3);
 select alike(pg_temp.health(), 'red: Periods for late rows are missing (1%', 'the state is red if a past partition is missing');
-insert into core.partition_archives (
-    parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, dropped_at
-)
+insert into
+    core.partition_archives (
+        parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, dropped_at
+    )
 select
     'core.journey_points',
     d.lower_bound,

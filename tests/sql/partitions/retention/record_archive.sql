@@ -13,10 +13,11 @@ inner join core.partition_archives as n on n.archive_id = a.superseded_by
 where n.file_name = p_file
 $$;
 
-insert into core.partition_archives (
-    parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows,
-    dropped_at, restored_at, restored_as, keep_until
-)
+insert into
+    core.partition_archives (
+        parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows,
+        dropped_at, restored_at, restored_as, keep_until
+    )
 select
     a.parent::regclass,
     a.day::timestamptz,

@@ -1,9 +1,10 @@
 -- Maintenance of the consent ledger.
 select plan(3);
 
-insert into core.contact_consents (
-    consent_id, user_id, contact_id, event, means, wording_version, language, address_digest, recorded_at
-)
+insert into
+    core.contact_consents (
+        consent_id, user_id, contact_id, event, means, wording_version, language, address_digest, recorded_at
+    )
 select
     gen_random_uuid(),
     '00000000-0000-4000-8000-000000000001',

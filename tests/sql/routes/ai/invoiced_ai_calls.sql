@@ -1,9 +1,10 @@
 -- Tests which model calls belong on the invoice for March 2025. Each case has a model of its own.
 select plan(2);
 
-insert into core.ai_calls (
-    call_id, feature, provider, model, tier, state, cost, input_tokens, output_tokens, asked_at, ends_by, ended_at
-)
+insert into
+    core.ai_calls (
+        call_id, feature, provider, model, tier, state, cost, input_tokens, output_tokens, asked_at, ends_by, ended_at
+    )
 select
     gen_random_uuid(),
     'analysis',
