@@ -4,6 +4,7 @@ import asyncio
 import json
 
 import httpx
+import pytest
 from playwright.async_api import Page, expect
 
 from tests.contract.pages.steps import HOME, SOS, START, alerts, settle_in, wake
@@ -78,6 +79,28 @@ async def test_a_session_that_is_ended_from_afar_leaves_only_that_a_walk_runs(
     await expect(page.locator("#watch-state")).to_contain_text("You are signed out")
     await sign_in_by_dialog(page, number, PASSWORD)
     await expect(page.locator("#way-to")).to_contain_text("home")
+
+
+@pytest.mark.webgl
+@pytest.mark.parametrize(("path", "field"), [("walk", "#to"), ("report", "#place")])
+async def test_the_map_does_not_stay_on_her_place(
+    town: Town, page: Page, path: str, field: str
+) -> None:
+    async def tapped_place() -> str:
+        async with page.expect_request("**/rpc/place_at*") as asked:
+            await page.locator("#map canvas").click(position={"x": 500, "y": 60})
+        request = await asked.value
+        return request.post_data or request.url
+
+    phone = Phone(page, town.api.url)
+    await page.emulate_media(reduced_motion="reduce")
+    await move_in(town, phone)
+    await page.goto(f"{phone.url}/{path}")
+    neutral = await tapped_place()
+    await page.locator(field).fill("C Avenue")
+    await page.get_by_role("option").first.click()
+    await sign_out(phone)
+    assert await tapped_place() == neutral
 
 
 async def test_an_answer_that_another_tab_stores_just_after_the_sign_out_is_erased_too(

@@ -153,15 +153,22 @@ async def test_a_field_holds_no_place_once_she_types_over_it(town: Town, phone: 
     await expect(page.locator("#trouble")).to_be_visible()
 
 
-async def test_directions_with_icons_are_one_tap_away(town: Town, phone: Phone) -> None:
+@pytest.mark.parametrize(
+    ("width", "height", "shown"), [(320, 568, 1), (390, 844, 2), (1280, 680, 3)]
+)
+async def test_directions_with_icons_are_one_tap_away(
+    town: Town, phone: Phone, width: int, height: int, shown: int
+) -> None:
     async def assert_directions(steps: str) -> None:
         await phone.tap("Directions")
-        assert await is_in_reach(phone.page.locator(f"{steps} li:visible").first)
+        for number in range(shown):
+            assert await is_in_reach(phone.page.locator(f"{steps} li:visible").nth(number))
         icons = phone.page.locator(f"{steps} li svg path")
         assert await icons.count() == await phone.page.locator(f"{steps} li").count()
         assert len(set(await icons.evaluate_all("all => all.map(one => one.outerHTML)"))) >= 3
-        await phone.check(f"directions-{steps[1:]}")
+        await phone.check(f"directions-{steps[1:]}-{width}")
 
+    await phone.page.set_viewport_size({"width": width, "height": height})
     await plan_home(town, phone)
     await assert_directions("#steps")
     await phone.tap("Start")

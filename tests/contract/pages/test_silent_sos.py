@@ -3,6 +3,7 @@
 import asyncio
 import json
 import time
+from urllib.parse import unquote
 
 from playwright.async_api import expect
 
@@ -248,6 +249,8 @@ async def test_she_is_told_if_it_has_not_got_through(town: Town, phone: Phone) -
     await hold(phone)
     await expect(page.locator("#alert-bar")).to_contain_text("Not delivered")
     await phone.check("silent-unsent")
+    text = unquote(await page.locator("#help-text").get_attribute("href"))
+    assert "body=Do NOT call me, I am hiding. I need help." in text
     await page.context.set_offline(False)
     await wake(page)
     await expect_calls(town, phone, True)

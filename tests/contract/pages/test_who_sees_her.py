@@ -6,8 +6,16 @@ from urllib.parse import unquote
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import ALARM_LINK, SOS, START, assert_followed, settle_in, wake
-from tests.support.console import Phone
+from tests.contract.pages.steps import (
+    ALARM_LINK,
+    SOS,
+    START,
+    assert_followed,
+    set_out,
+    settle_in,
+    wake,
+)
+from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
 
 NO_GPS = "Geolocation.prototype.getCurrentPosition = Geolocation.prototype.watchPosition = () => 0"
@@ -27,10 +35,12 @@ async def test_a_removal_during_an_alert_asks_for_her_code(
     await page.get_by_role("button", name="Remove: Mum").click()
     await expect(page.get_by_role("dialog")).to_contain_text("unless you enter your code")
     await phone.check(f"remove-during-alert-{path}")
+    await phone.button(button).click()
+    await expect(page.get_by_role("dialog")).to_contain_text("Enter the same code in both fields")
     await page.get_by_role("dialog").get_by_label("Your code").fill("1243")
     await page.get_by_role("dialog").get_by_label("Repeat the code").fill("1234")
     await phone.button(button).click()
-    await expect(page.get_by_role("dialog")).to_contain_text("The two entries differ")
+    await expect(page.get_by_role("dialog")).to_contain_text("Enter the same code in both fields")
     await page.get_by_role("dialog").get_by_label("Your code").fill("1234")
     await phone.button(button).click()
     await expect(page.get_by_role("button", name="Remove: Mum")).to_be_hidden()
@@ -44,7 +54,7 @@ async def test_a_removal_during_an_alert_asks_for_her_code(
 @pytest.mark.parametrize(
     ("silent", "statement"), [(False, "remove without the right code"), (True, "Nobody can see")]
 )
-async def test_a_removal_without_the_code_promises_nothing_unless_the_alert_is_silent(
+async def test_a_removal_with_a_wrong_code_promises_nothing_unless_the_alert_is_silent(
     town: Town, phone: Phone, silent: bool, statement: str
 ) -> None:
     page = phone.page
@@ -55,11 +65,27 @@ async def test_a_removal_without_the_code_promises_nothing_unless_the_alert_is_s
     await page.goto(f"{phone.url}/contacts")
     await page.get_by_role("button", name="Remove: Mum").click()
     await expect(phone.page.get_by_role("dialog")).to_contain_text("Remove Mum?")
-    field = page.get_by_role("dialog").get_by_label("Your code")
-    await expect(field).to_have_count(0 if silent else 1)
+    fields = page.get_by_role("dialog").get_by_label("code")
+    await expect(fields).to_have_count(0 if silent else 2)
+    for field in await fields.all():
+        await field.fill("9999")
     await phone.button("Remove").click()
     await expect(page.locator("#nobody")).to_be_visible()
     await expect(page.locator("#seen")).to_contain_text(statement)
+
+
+async def test_a_link_that_cannot_be_turned_off_says_so_in_view(town: Town, phone: Phone) -> None:
+    page = phone.page
+    await set_out(town, phone, "time")
+    journey = town.one(
+        "select journey_id from core.journeys where user_id = %s", phone.walker.person
+    )
+    town.call("share_journey", phone.walker, journey_id=str(journey))
+    await page.goto(f"{phone.url}/contacts")
+    await expect(page.locator("#walk-bar")).to_be_visible()
+    await page.route("**/rpc/revoke_share", lambda route: route.abort())
+    await page.locator("#links button").click()
+    assert await is_in_reach(page.locator("#trouble"))
 
 
 @pytest.mark.parametrize("language", ["de", "fr", "pt"])
@@ -115,4 +141,5 @@ async def test_the_offline_text_has_the_position_of_an_earlier_page(
     await expect(text).to_be_visible()
     message = unquote(await text.get_attribute("href"))
     assert number in message
+    assert "body=I need help." in message
     assert "(just now): 38.90000,-77.03400" in message

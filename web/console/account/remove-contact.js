@@ -31,13 +31,15 @@ export async function prepareRemoval(contact_id, name) {
     make("label", {}, make("span", {}, t("cancel_code")), code),
     make("label", {}, make("span", {}, t("repeat_code")), repeated),
   ];
+  const needsCode = removalNeedsCode();
   return {
-    fields: removalNeedsCode() ? fields : [],
+    fields: needsCode ? fields : [],
     remove: async () => {
-      if (code.value.trim() !== repeated.value.trim()) {
+      const typed = code.value.trim();
+      if (needsCode && (!typed || typed !== repeated.value.trim())) {
         throw new SafeRouteError(422, "mistyped_code");
       }
-      await rpcWithCode("remove_contact", { contact_id, code: code.value.trim() || undefined });
+      await rpcWithCode("remove_contact", { contact_id, code: typed || undefined });
       // "Text my contacts" must not reach somebody who was removed, even if the refresh fails.
       take({ contacts: null });
       await noteChange();

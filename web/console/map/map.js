@@ -82,6 +82,7 @@ class WalkMap {
   #departure = null;
   #sources;
   #ownStyle;
+  #firstView;
   #data = { walks: EMPTY, way: EMPTY };
   #markers = new Map();
   #labels = [];
@@ -110,6 +111,7 @@ class WalkMap {
     if (centre && this.#map.getZoom() < STREETS_FROM) {
       this.#map.jumpTo({ center: centre, zoom: STREETS_FROM });
     }
+    this.#firstView = { center: this.#map.getCenter(), zoom: this.#map.getZoom() };
     this.#map.touchZoomRotate.disableRotation();
     this.#map.keyboard.disableRotation();
     this.#map.addControl(new gl.NavigationControl({ showCompass: false }), "top-right");
@@ -254,6 +256,11 @@ class WalkMap {
     const still = isInstant || matchMedia("(prefers-reduced-motion: reduce)").matches;
     const bounds = line.reduce((box, at) => box.extend(at), new this.#gl.LngLatBounds(line[0], line[0]));
     this.#map.fitBounds(bounds, { padding, maxZoom: zoom, duration: still ? 0 : 500 });
+  }
+
+  // Return to the view with which the map opened, because a later one may be centred on somebody's home.
+  resetView() {
+    this.#map.jumpTo(this.#firstView);
   }
 
   // Shows a place, unless it is in view among its streets already.

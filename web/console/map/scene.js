@@ -65,6 +65,11 @@ export const scene = {
     map?.show(view, { padding: padding(), zoom });
   },
 
+  resetView() {
+    state.view = null;
+    map?.resetView();
+  },
+
   /** Fit the map to the points of the last `fit` again. Call this after the bottom panel has changed its height. */
   refit() {
     if (state.view) {

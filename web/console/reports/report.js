@@ -116,6 +116,7 @@ const opening = openMap(byId("map"), { label: t("map_label"), city: city?.name, 
 onPersonLeft(() => {
   byId("at").value = local(now());
   place.set(null);
+  map?.resetView();
 });
 onPerson((person) => {
   drawMine([]);

@@ -134,6 +134,8 @@ export function begin() {
     document.body.hidden = true;
     location.replace(address);
   };
+  // The styles scroll errors and focused controls clear of the bars of a walk and an alert, whose height varies.
+  new ResizeObserver(() => document.documentElement.style.setProperty("--bars", `${byId("bars").offsetHeight}px`)).observe(byId("bars"));
   beginBesideDialogs();
   if (byId("walk-bar")) {
     onTracking(drawWalkBar);

@@ -23,6 +23,10 @@ export function panels(section, onchange) {
     button.addEventListener("click", () => {
       open(section.dataset.panel === partOf(button) ? "" : partOf(button));
       onchange();
+      // On a small phone, the directions begin below the part of the panel that is in view.
+      const part = byId(partOf(button));
+      part.parentElement?.scrollTo(0, 0);
+      part.querySelector(".step")?.scrollIntoView({ block: "nearest" });
     });
   }
   return open;

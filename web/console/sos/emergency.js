@@ -10,16 +10,16 @@ import { state } from "../state/state.js";
 export const isIos = () =>
   /iPhone|iPad/.test(navigator.userAgent) || (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
 
-function textLink() {
+/** Draw "Text my contacts". @param {boolean} isSilent Whether a call could give her away. */
+export function drawTextLink(isSilent) {
   const fix = lastKnownFix();
   const [lat, lon] = fix ? [fix.lat.toFixed(5), fix.lon.toFixed(5)] : [];
   const position = `${lat},${lon} https://www.openstreetmap.org/?mlat=${lat}&mlon=${lon}`;
-  const body = encodeURIComponent(
-    fix ? t("sms_with_position", { time: clock(fix.at), ago: ago(fix.at), position }) : t("sms_without_position"),
-  );
+  const text = fix ? t("sms_with_position", { time: clock(fix.at), ago: ago(fix.at), position }) : t("sms_without_position");
+  const body = encodeURIComponent(isSilent ? `${t("sms_do_not_call")} ${text}` : text);
   const numbers = (state.contacts ?? []).flatMap(({ phone }) => phone ?? []).join(",");
   // Use a different URL format on iOS, which sends a standard sms: link only to the first recipient.
-  return isIos() ? `sms://open?addresses=${numbers}&body=${body}` : `sms:${numbers}?body=${body}`;
+  byId("help-text").setAttribute("href", isIos() ? `sms://open?addresses=${numbers}&body=${body}` : `sms:${numbers}?body=${body}`);
 }
 
 export function drawEmergencyLinks() {
@@ -30,5 +30,4 @@ export function drawEmergencyLinks() {
       link.textContent = t("call", { number });
     }
   }
-  byId("help-text").setAttribute("href", textLink());
 }

@@ -21,12 +21,12 @@ import { showHelpNearby } from "../walk/nearby.js";
 import { onTracking, refreshWatch, tracking } from "../walk/tracking.js";
 import { beginAlertPositions } from "./alert-positions.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
-import { drawEmergencyLinks } from "./emergency.js";
+import { drawEmergencyLinks, drawTextLink } from "./emergency.js";
 import { newCall, queueOldPosition } from "./help-call.js";
 import { isFollowed, isOpen, isUnconfirmed, storeAlert, storedAlert, withoutPersonalData } from "./help-store.js";
 import { drawBar, drawDialog, eraseDialog } from "./help-view.js";
 import { isOfWatch } from "./help-words.js";
-import { silenceWhile } from "./silence.js";
+import { isSilenced, silenceWhile } from "./silence.js";
 import { beginSilentButton } from "./silent-button.js";
 
 const POLL_MS = 2000;
@@ -295,9 +295,12 @@ async function end(name) {
   }
 }
 
+const drawText = () => drawTextLink(Boolean(alert?.silent) || isSilenced());
+
 function draw() {
   drawBar(alert);
   byId("sos").dataset.state = isHiding() || (isOpen(alert) && !isOfWatch(alert)) ? alert.state : "";
+  drawText();
   drawEmergencyLinks();
   refreshLocalFacts().then(drawEmergencyLinks);
   if (alert) {
@@ -343,7 +346,7 @@ export async function beginHelp() {
   };
   onPersonLeft(forgetPerson);
   onState(["alerts"], findAlert);
-  onState(["contacts"], drawEmergencyLinks);
+  onState(["contacts"], drawText);
   onRefresh(findAlert);
   onAlertOfOtherTab(showNews);
   // Polling cannot confirm a queued SOS if the access token has expired, because only raise_sos accepts such a token.

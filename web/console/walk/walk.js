@@ -126,6 +126,8 @@ onTracking(drawSheet);
 onPersonLeft(drawEnded);
 beginNavigation();
 beginPlan();
+// This comes after the planner has been emptied, which would otherwise fit the map to her places again.
+onPersonLeft(scene.resetView);
 followLink();
 drawEnded();
 showWalker(false);
