@@ -4,6 +4,7 @@ import asyncio
 from typing import Any
 
 from redis.asyncio.cluster import ClusterNode
+from redis.crc import REDIS_CLUSTER_HASH_SLOTS
 from redis.exceptions import RedisError
 
 from common.redis.every_node import ask_every_node
@@ -24,7 +25,7 @@ def read(values: Settings) -> list[Result]:
     """Name each node that does not answer, and measure the fullest of the others."""
     replies = asyncio.run(ask_every_node(values, _ask))
     infos = {name: reply for name, reply in replies.items() if isinstance(reply, dict)}
-    is_whole = any(info["cluster_state"] == "ok" for info in infos.values())
+    is_whole = any(map(_sees_every_master, infos.values()))
     level: Level = "warning" if is_whole else "problem"
     found = [
         Finding("Redis", level, f"The node at {name} does not answer ({replies[name]}). {_START}")
@@ -34,6 +35,13 @@ def read(values: Settings) -> list[Result]:
         text = "A master cannot be reached, so people may be unable to sign in."
         found.append(Finding("Redis", "problem", text))
     return [*(found or [Finding("Redis", "ok", "every node answers")]), *_fullest(infos)]
+
+
+def _sees_every_master(info: dict[str, Any]) -> bool:
+    """Count the slots, because our clusters keep the state "ok" while they serve only some."""
+    return (
+        not info.get("cluster_enabled") or int(info["cluster_slots_ok"]) == REDIS_CLUSTER_HASH_SLOTS
+    )
 
 
 def _fullest(infos: dict[str, dict[str, Any]]) -> list[Result]:
@@ -53,7 +61,7 @@ def _fullest(infos: dict[str, dict[str, Any]]) -> list[Result]:
 async def _ask(node: ClusterNode) -> dict[str, Any] | str:
     """Return a node's INFO with the state of its cluster, or the reason why it gave none."""
     try:
-        info = {"cluster_state": "ok", **await node.execute_command("INFO")}
+        info: dict[str, Any] = await node.execute_command("INFO")
         if info.get("cluster_enabled"):
             info |= await node.execute_command("CLUSTER INFO")
     except (OSError, RedisError) as error:
