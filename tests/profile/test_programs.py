@@ -8,6 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from ops.servers.supervision import Supervisor
+from tests.support import remedies
 from tests.support.command import saferoute
 from tests.support.stack import Stack
 from tests.support.waiting import wait_for
@@ -51,6 +52,20 @@ def test_the_remedy_revives_frozen_and_stopped_programs(stack: Stack) -> None:
         for name in (*frozen, "redis-1"):
             supervisor.thaw(name)
     assert stack.processes()["api-1"] == pids["api-1"]
+
+
+def test_the_remedy_revives_a_frozen_gateway(stack: Stack) -> None:
+    with stack.connect("admin", "primary") as db:
+        db.autocommit = True
+        os.killpg(stack.processes()["gateway"], signal.SIGSTOP)
+        try:
+            wait_for(lambda: remedies.concerns(db, "programs"), "the gateway is named", 25)
+            [command] = remedies.commands(db, "programs", "gateway")
+            result = saferoute(*command.split()[1:], **stack.environment)
+            assert result.returncode == 0, result.stderr
+            wait_for(lambda: not remedies.concerns(db, "programs"), "the concern ends")
+        finally:
+            Supervisor(stack.folder).thaw("gateway")
 
 
 def test_a_dead_program_that_is_no_longer_wanted_is_forgotten(stack: Stack) -> None:

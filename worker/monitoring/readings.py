@@ -33,7 +33,7 @@ def _report(values: Settings) -> NoReturn:
     begun, checking = time.monotonic(), threading.Thread()
     while True:
         polled_at = time.monotonic()
-        is_check_due = _note(_redis(values), _databases(values))
+        is_check_due = _note(_redis(values), _listeners(values))
         if is_check_due and polled_at - begun >= _FIRST_CHECK_S and not checking.is_alive():
             checking = threading.Thread(target=_check, name="check", daemon=True)
             checking.start()
@@ -48,7 +48,7 @@ def _redis(values: Settings) -> dict[str, Any]:
     return reading(redis_readings.PROBE, found, redis_readings.EVERY_S)
 
 
-def _databases(values: Settings) -> dict[str, Any]:
+def _listeners(values: Settings) -> dict[str, Any]:
     return reading(listeners.PROBE, listeners.read(values), redis_readings.EVERY_S)
 
 
