@@ -175,6 +175,28 @@ async def test_a_dead_primary_is_the_first_card_and_nothing_stays_fine(town, pag
     await expect(page.locator("#postgres")).to_contain_text("Takes all writes")
 
 
+async def test_without_a_connection_the_primary_is_not_blamed(town, page) -> None:
+    await page.goto(f"{town.api.url}/operate")
+    await page.get_by_label("Token").fill(bearer("web_operator")["Authorization"])
+    await page.get_by_role("button", name="Open").click()
+    await expect(page.locator("#postgres")).to_contain_text("Takes all writes")
+    await page.route("**/rpc/*", lambda route: route.abort())
+    await expect(page.locator("#problems li").first).to_contain_text("No connection")
+    await expect(page.locator("#postgres")).to_have_text("The state of PostgreSQL is unknown.")
+
+
+async def test_a_forgotten_lock_is_the_first_card(town, page) -> None:
+    town.one("update ops.thresholds set amount = 0 where name = 'lock_red_s' returning 1")
+    await page.goto(f"{town.api.url}/operate")
+    await page.get_by_label("Token").fill(bearer("web_operator")["Authorization"])
+    with town.database.transaction():
+        town.database.execute("lock table core.alerts")
+        await page.get_by_role("button", name="Open").click()
+        await expect(page.locator("#problems li").first).to_contain_text("locked core.alerts")
+        await expect(page.locator("#concerns")).not_to_contain_text("Fine")
+    await expect(page.locator("#concerns")).to_contain_text("Fine")
+
+
 async def test_the_positions_open_at_today(town, page) -> None:
     await page.set_viewport_size({"width": 390, "height": 780})
     await open_desk(town, page, "web_operator")

@@ -52,6 +52,20 @@ def test_an_unanswered_alert_is_the_same_in_check_and_the_verdict_until_it_is_cl
     assert operator.sees("unanswered")[0] == "green"
 
 
+def test_a_forgotten_lock_is_named_and_nothing_else_is_green(operator):
+    operator.db.execute("update ops.thresholds set amount = 0 where name = 'lock_red_s'")
+    with psycopg.connect(operator.db.info.dsn, password=operator.db.info.password) as careless:
+        careless.execute("lock table core.alerts")
+        operator.db.execute("set statement_timeout = '10 s'")
+        found = operator.db.execute("select state, says, remedy from ops.verdict()").fetchall()
+        (state, says, remedy), *others = found
+        assert (state, {each[0] for each in others}) == ("red", {"unknown"})
+        assert "core.alerts" in says
+        operator.db.execute(re.findall("`(.*?)`", remedy)[-1])
+        assert operator.sees("workers")[0] == "green"
+        careless.close()
+
+
 def test_messages_that_were_given_up_are_sent_again(operator):
     alert_calls.add_contact(operator.db, alert_calls.MUM)
     alert_calls.raise_sos(operator.db)

@@ -90,7 +90,8 @@ function showChecks(checks) {
 function showNoVerdict(error) {
   showChecks([noVerdict(error), ...lastChecks.map((check) => ({ ...check, state: "unknown", says: [] }))]);
   if (isOutage(error)) {
-    draw("postgres", null, silentPrimaryPicture());
+    // Without any response, the fault may as well lie with the gateway or the operator's own network.
+    draw("postgres", Boolean(error.status), error.status ? silentPrimaryPicture() : make("h3", {}, "The state of PostgreSQL is unknown."));
   }
 }
 
@@ -118,6 +119,9 @@ async function concerns(askedCities) {
   lastChecks = found.concerns;
   showChecks(found.concerns);
   say(byId("checked"), `Checked at ${clock(found.checked_at)}`);
+  if (!found.activity) {
+    return;
+  }
   draw("postgres", found.primary, postgresPicture(found.primary));
   showSelfTest(found.self_test);
   showAlerts(found.open_alerts);

@@ -6,6 +6,7 @@ returns table (
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 set jit = off
+set lock_timeout = '2s'
 as $$
 begin
     perform core.require_operator();
@@ -86,6 +87,15 @@ begin
     cross join lateral coalesce(f.state, case when k.all_is_well is null then 'unknown' else 'green' end) as j (state)
     where k.is_urgent or not p_only_urgent
     order by core.severity(j.state) desc, k.place asc, k.subject asc, f.says asc;
+exception when lock_not_available then
+    return query
+    select
+        k.concern, k.subject, k.title, coalesce(l.state, 'unknown'),
+        coalesce(l.says, 'It cannot be judged while a table is locked.'), l.remedy, k.manual, k.is_urgent, null::text[]
+    from core.concern_kinds as k
+    left join core.lock_concern() as l on k.concern = 'workers'
+    where k.is_urgent or not p_only_urgent
+    order by l.state asc nulls last, k.place asc;
 end
 $$;
 

@@ -31,6 +31,7 @@ insert into ops.thresholds (name, amount, meaning) values
 ('default_queue_yellow_s', 120, 'A task that waits longer in the queue default is yellow.'),
 ('bulk_queue_yellow_s', 7200, 'A task that waits longer in the queue bulk is yellow. Nightly work may need an hour.'),
 ('overdue_work_red_s', 30, 'A check of a walk, or a step of an alert, that is due for longer is red.'),
+('lock_red_s', 20, 'A lock that keeps health from being judged is red once its transaction is older.'),
 ('self_test_missing_red_s', 240, 'It is red if no self-test starts for longer.'),
 ('self_test_red_failures', 2, 'It is red if this many self-tests fail in a row. A restart can cause one failure.'),
 ('self_test_slow_yellow_s', 5, 'A self-test that takes longer is yellow.'),

@@ -1,5 +1,5 @@
 -- Tests how the verdict judges what hosts report: disks, Redis, certificates and the findings of probes.
-select plan(19);
+select plan(22);
 
 create function pg_temp.report(p_finding jsonb, p_host text default 'a', p_is_scheduled boolean default true)
 returns void language sql as $$
@@ -101,5 +101,8 @@ select throws_ok(
     $$update ops.thresholds set amount = 9999999 where name = 'map_yellow_days'$$, '23514', null,
     'a threshold that would break the verdict is refused'
 );
+select throws_ok($$delete from ops.thresholds$$, '23001', null, 'and so is deleting one');
+select throws_ok($$truncate ops.thresholds$$, '23001', null, 'or all of them');
+select throws_ok($$update ops.thresholds set name = name || 's'$$, '23001', null, 'or renaming one');
 update ops.thresholds set amount = case when name ~ '_percent$' then 100 when name ~ '_days$' then 36500 else 3e9 end;
 select lives_ok($$select ops.verdict()$$, 'the largest ones still give a verdict');
