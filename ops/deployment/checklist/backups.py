@@ -31,7 +31,8 @@ def backups(values: Settings) -> Verdicts:
         return
     if damaged := backup_health.record(pgbackrest.open_repository()).get("damaged files"):
         text = f"the last verification found damage in backups or WAL files ({damaged:,})"
-        yield "warning", f"{text}: check their disk, and see `saferoute backup list`"
+        advice = "check their disk, and see `saferoute backup list`"
+        yield "warning", f"{text}: {advice}. This warning ends once those files have expired"
     if beside.has_old_data():
         text = "the data from before a restore are still kept, and erasures do not reach them"
         advice = "settle any refused rows, and then run `saferoute restore --discard-old`"

@@ -101,7 +101,8 @@ def test_failures_for_three_recipients_in_a_row_are_a_problem(own_db: psycopg.Co
     assert after("ann", "ann", "bea", error="smtp: 550") == (
         "warning",
         '3 of 3 messages by email failed in the last hour, most recently with "smtp: 550". '
-        "Test its provider with `saferoute check`. (docs/how-to/message-providers.md)",
+        "Test its provider with `saferoute check`. A failure counts for an hour, even after a "
+        "repair. (docs/how-to/message-providers.md)",
     )
     assert after("cy", error="smtp: 554")[0] == "problem"
     assert after("di", error=None)[0] == "warning"

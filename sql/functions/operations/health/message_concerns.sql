@@ -45,7 +45,7 @@ begin
     select
         'messages', case when c.is_broken then 'red' else 'yellow' end,
         c.sentence || case when c.is_broken then ', and none was sent since.' else '.' end,
-        'Test its provider with `saferoute check`.'
+        'Test its provider with `saferoute check`. A failure counts for an hour, even after a repair.'
     from channels as c;
 end
 $$;
