@@ -57,7 +57,7 @@ ha-up: ## start a highly available cluster on simulated hosts of this machine (r
 ha-down: $(VENV)/.runtime ## remove the simulated cluster and its data (YES=1 skips the confirmation)
 	@$(BIN)/saferoute ha down $(if $(filter 1,$(YES)),--yes) $(if $(INVENTORY),--inventory "$(INVENTORY)")
 
-chaos: ## break a cluster of simulated hosts in many ways, for half an hour (root; SCENARIO=name)
+chaos: ## break a cluster of simulated hosts in many ways, for an hour or more (root; SCENARIO=name)
 	@deploy/local/packages.sh chaos
 	@$(MAKE) -s venv
 	$(BIN)/pytest tests/ha -m "chaos or not chaos" $(if $(SCENARIO),-k "$(SCENARIO)")
