@@ -1,5 +1,5 @@
 -- Tests how the verdict judges what hosts report: disks, Redis, certificates and the findings of probes.
-select plan(22);
+select plan(23);
 
 create function pg_temp.report(p_finding jsonb, p_host text default 'a', p_is_scheduled boolean default true)
 returns void language sql as $$
@@ -104,5 +104,9 @@ select throws_ok(
 select throws_ok($$delete from ops.thresholds$$, '23001', null, 'and so is deleting one');
 select throws_ok($$truncate ops.thresholds$$, '23001', null, 'or all of them');
 select throws_ok($$update ops.thresholds set name = name || 's'$$, '23001', null, 'or renaming one');
+select lives_ok(
+    $$delete from ops.thresholds where false; update ops.thresholds set name = name$$,
+    'the statements of a repair, which remove and rename nothing, are allowed'
+);
 update ops.thresholds set amount = case when name ~ '_percent$' then 100 when name ~ '_days$' then 36500 else 3e9 end;
 select lives_ok($$select ops.verdict()$$, 'the largest ones still give a verdict');
