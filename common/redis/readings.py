@@ -25,7 +25,7 @@ def read(values: Settings) -> list[Result]:
     """Name each node that does not answer, and measure the fullest of the others."""
     replies = asyncio.run(ask_every_node(values, _ask))
     infos = {name: reply for name, reply in replies.items() if isinstance(reply, dict)}
-    is_whole = any(map(_sees_every_master, infos.values()))
+    is_whole = any(map(sees_every_master, infos.values()))
     level: Level = "warning" if is_whole else "problem"
     found = [
         Finding("Redis", level, f"The node at {name} does not answer ({replies[name]}). {_START}")
@@ -37,7 +37,7 @@ def read(values: Settings) -> list[Result]:
     return [*(found or [Finding("Redis", "ok", "every node answers")]), *_fullest(infos)]
 
 
-def _sees_every_master(info: dict[str, Any]) -> bool:
+def sees_every_master(info: dict[str, Any]) -> bool:
     """Count the slots, because our clusters keep the state "ok" while they serve only some."""
     return (
         not info.get("cluster_enabled") or int(info["cluster_slots_ok"]) == REDIS_CLUSTER_HASH_SLOTS

@@ -19,6 +19,7 @@ from common.redis.client import BUDGET_S
 from common.redis.every_node import ask_every_node
 from common.redis.failures import describe
 from common.redis.keys import last_key, sessions_key
+from common.redis.readings import sees_every_master
 from common.security.tls import TlsError
 from common.settings import Settings
 from common.system.findings import Finding
@@ -166,7 +167,7 @@ async def _examine(node: ClusterNode, *, is_alone: bool) -> list[Finding]:
         return problem(f"is version {version}: Redis {_REDIS_MAJOR} or Valkey is needed")
     if info.get("cluster_enabled"):
         kind = "a cluster"
-        if (await node.execute_command("CLUSTER INFO"))["cluster_slots_ok"] != "16384":
+        if not sees_every_master(info | await node.execute_command("CLUSTER INFO")):
             return problem(
                 "belongs to a cluster in which some slots have no working master: check it with "
                 "`redis-cli --cluster check`"
