@@ -3,7 +3,7 @@
 `saferoute crime-names suggest` runs this program, because only this package talks to models. It
 reads `{"names": [...], "categories": [...]}` from standard input, makes one call, and prints
 `{"model": ..., "is_stand_in": ..., "categories": {name: category or null}}`. If it cannot, it
-prints the reason on standard error and exits with 2.
+prints the reason instead and exits with 2. Standard error is left to warnings and tracebacks.
 """
 
 import json
@@ -93,7 +93,7 @@ def main() -> int:
         reason = error.reason
     except psycopg.Error as error:
         reason = f"could not read the model budget from PostgreSQL: {str(error).splitlines()[0]}"
-    print(reason, file=sys.stderr)
+    print(reason)
     return 2
 
 

@@ -148,6 +148,7 @@ def _opened(process: int) -> ConnectionPool[psycopg.Connection[Any]]:
     def close() -> None:
         """Close the pool now, because Python cannot join its threads when it finalizes it."""
         if os.getpid() == process:
-            pool.close(timeout=0)
+            # Idle threads end at once. The limit is for one that is connecting to a frozen server.
+            pool.close(timeout=1)
 
     return pool

@@ -66,7 +66,8 @@ def ask(connection: psycopg.Connection, names: Sequence[str], categories: Sequen
             check=False,
         )
     if done.returncode:
-        reason = done.stderr.strip().rpartition("\n")[2]
+        # A crash prints no reason, but its traceback ends with the exception.
+        reason = done.stdout.strip() or done.stderr.strip().rpartition("\n")[2]
         raise OperatorError(f"could not get categories from the language model: {reason}")
     answer = json.loads(done.stdout)
     rows = [(name, category, answer["model"]) for name, category in answer["categories"].items()]

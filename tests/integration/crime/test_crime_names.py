@@ -112,12 +112,17 @@ def test_apply_corrects_crimes_after_names_are_edited_by_sql(
     assert "0 loaded crimes" in saferoute_here("crime-names", "apply", **owner).stdout
 
 
+def test_the_reason_for_no_suggestions_is_not_hidden_by_later_warnings(own_db, owner) -> None:
+    # With this variable, the program that asks the model writes to standard error as it exits.
+    done = saferoute_here("crime-names", "suggest", **owner, PYTHONVERBOSE="1")
+    assert "no model is configured" in done.stderr
+
+
 def test_a_models_suggestions_count_only_once_they_are_accepted(own_db, owner, primary) -> None:
     rename = "update core.crime_data set published_category = 'Kidnp kidna' where source_id ^@ 'ZX'"
     own_db.execute(rename)
     own_db.commit()
     primary.let_in("worker")
-    assert "no model is configured" in saferoute_here("crime-names", "suggest", **owner).stderr
 
     with model_stand_in() as model:
 
