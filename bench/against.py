@@ -35,17 +35,21 @@ def hash_of(commit: str, repository: Path) -> str:
 
 @contextmanager
 def checked_out(commit: str) -> Iterator[Path]:
-    """Yield a temporary clone of this repository at `commit`, with the installed Node.js peers."""
+    """Yield a temporary clone of this repository at `commit`."""
     with temporary_folder() as clone:
         subprocess.run(["git", "clone", "-qn", "--shared", REPOSITORY, clone], check=True)
         subprocess.run(
             ["git", "checkout", "-q", hash_of(commit, REPOSITORY)], cwd=clone, check=True
         )
-        for installed in REPOSITORY.glob("bench/*/*/node_modules"):
-            if (link := clone / installed.relative_to(REPOSITORY)).parent.exists():
-                link.symlink_to(installed)
         link_libraries(clone)
         yield clone
+
+
+def install_peers(benchmark: Path) -> None:
+    """Install the Node.js peers of the benchmark in this folder, in the versions that it pins."""
+    for lock in benchmark.glob("*/package-lock.json"):
+        install = ["npm", "ci", "--no-audit", "--no-fund", "--loglevel", "error"]
+        subprocess.run(install, cwd=lock.parent, check=True, stdout=subprocess.DEVNULL)
 
 
 def measure(clone: Path, question: str, words: list[str]) -> Figures:
@@ -79,6 +83,8 @@ def main() -> None:
     theirs: defaultdict[tuple[str, str], list[float]] = defaultdict(list)
     ours: defaultdict[tuple[str, str], list[float]] = defaultdict(list)
     with checked_out(given.commit) as other, checked_out("HEAD") as head:
+        for clone in (other, head):
+            install_peers(clone / "bench" / given.question)
         for number in range(given.rounds):
             for commit, clone, values in ((given.commit, other, theirs), ("HEAD", head, ours)):
                 print(f"round {number + 1} of {given.rounds}: {commit}", file=sys.stderr)
