@@ -37,12 +37,17 @@ WHOLE_S = 300
 ARRIVES_S = 60
 """The timeout for acknowledged alerts to be delivered after the cluster has recovered."""
 # Each scenario leaves hundreds of open alerts for 20 walkers. Every later position would be copied
-# to all of hers, until a scenario took ten minutes.
+# to all of hers, until a scenario took ten minutes. The walkers are locked first, as the workers
+# do it, and the self-test's alert is left alone. Otherwise this could deadlock with them.
 _END_ALERTS = """
 set session_replication_role = replica;
-update core.alerts set state = 'resolved', ended_at = now() where ended_at is null;
-delete from core.owed_messages;
-delete from core.alert_positions
+create temporary table earlier on commit drop as
+    select alert_id, user_id from core.alerts where user_id <> core.self_test_user();
+select core.lock_walker(user_id) from (select distinct user_id from earlier order by 1) as walkers;
+update core.alerts set state = 'resolved', ended_at = now()
+    where ended_at is null and alert_id in (select alert_id from earlier);
+delete from core.owed_messages where alert_id in (select alert_id from earlier);
+delete from core.alert_positions where alert_id in (select alert_id from earlier)
 """
 KINDS = ("sos", "points", "read", "browse", "direct")
 
