@@ -62,6 +62,7 @@ class Gateway:
         settings = self._settings
         await self.backend.open()
         self._checking = asyncio.create_task(self._check_connections())
+        identity = tls.identity(settings)
         self._server = await ws_create_server(
             self._accept,
             settings.live_host,
@@ -72,7 +73,10 @@ class Gateway:
             enable_auto_pong=False,
             logger_name=Quiet(),
             reuse_port=False,
-            ssl=tls.identity(settings),
+            ssl=identity,
+            # aiofastnet sets no session id context, so with client certificates it fails every
+            # handshake that resumes a session. nginx resumes one for each watcher but the first.
+            use_aiofastnet=identity is None,
         )
 
     async def close(self) -> None:

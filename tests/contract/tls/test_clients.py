@@ -113,3 +113,23 @@ async def test_watchers_can_subscribe(town: Town, live: Api) -> None:
         assert json.loads(await asyncio.wait_for(client.recv(), MAX_WAIT_S))["type"] == "hello"
         await client.send(json.dumps({"subscribe": f"user:{person}"}))
         assert json.loads(await asyncio.wait_for(client.recv(), MAX_WAIT_S))["type"] == "subscribed"
+
+
+@pytest.mark.parametrize("version", [ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3])
+@pytest.mark.parametrize("served", ["api", "live"])
+def test_a_client_that_offers_its_last_session_is_served_again(
+    request: pytest.FixtureRequest, town: Town, served: str, version: ssl.TLSVersion
+) -> None:
+    """nginx offers the session of its last connection to a process on every new one."""
+    found = port(request.getfixturevalue(served))
+    context = town.context(town.good)
+    context.maximum_version = version
+    session = None
+    for _ in range(3):
+        with (
+            socket.create_connection(("127.0.0.1", found), timeout=MAX_WAIT_S) as plain,
+            context.wrap_socket(plain, server_hostname="127.0.0.1", session=session) as client,
+        ):
+            client.sendall(b"GET /live HTTP/1.1\r\nHost: x\r\n\r\n")
+            assert client.recv(100).startswith(b"HTTP/1.1 ")
+            session = client.session
