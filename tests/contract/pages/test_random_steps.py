@@ -104,7 +104,8 @@ class Evening:
         was_silent = self.is_silent()
         page = await self.press("#sos")
         assert self.is_silent() or not was_silent
-        await page.locator("#help-close").press("Enter")
+        # The button is hidden until the page has read the answer. A key press would not wait.
+        await page.click("#help-close")
 
     async def silent_sos(self) -> None:
         await self.press("#silent-sos")
