@@ -82,6 +82,9 @@ async def test_planning_and_walking(town: Town, phone: Phone, hand: ShakyHand) -
     settle_in(town, phone.walker)
     await phone.move(*START)
     await phone.sign_in()
+    # Both notes arrive late. The first removes the map's button, and the second moves the steppers.
+    await expect(phone.page.locator("#no-map")).to_be_visible()
+    await expect(phone.page.locator("#plan")).to_contain_text("we alert Mum.")
     await hand.tap("Ride", TIMER, *STEPPERS, "Walk", "Options", "Done", "Home", until="#found")
     await hand.tap("When: Now", until="#when")
     await hand.tap("Directions", until="#steps")

@@ -259,7 +259,8 @@ async def test_an_accidental_sos_tap_can_be_cancelled_before_anybody_is_alerted(
     await phone.tap("Close")
 
     await page.context.set_offline(True)
-    await phone.tap(SOS)
+    async with page.expect_event("requestfailed", lambda sent: sent.url.endswith("/raise_sos")):
+        await phone.tap(SOS)
     await phone.tap("Cancel SOS")
     await expect(dialog).to_contain_text("SOS cancelled")
     async with page.expect_response("**/cancel_sos"):

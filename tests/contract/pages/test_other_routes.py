@@ -1,5 +1,7 @@
 """Browser tests of choosing another route than the safest, whose guidance is fetched later."""
 
+import asyncio
+
 import pytest
 from playwright.async_api import Route, expect
 
@@ -72,13 +74,17 @@ async def test_without_a_network_she_has_brief_directions_until_it_returns(phone
 
 
 async def test_start_does_not_wait_for_guidance(phone: Phone) -> None:
-    held: list[Route] = []
-    await phone.page.route(SEARCH, lambda route: held.append(route))
+    has_started = asyncio.Event()
+
+    async def hold(route: Route) -> None:
+        await has_started.wait()
+        await route.continue_()
+
+    await phone.page.route(SEARCH, hold)
     await choose_shortest(phone)
     await phone.tap("Start")
     await expect(phone.page.locator("#way-notices")).to_contain_text(BRIEF)
-    for route in held:
-        await route.continue_()
+    has_started.set()
     await expect(phone.page.locator("#way-steps")).to_contain_text("You have arrived")
 
 

@@ -72,11 +72,18 @@ async def press_silently(phone: Phone) -> None:
     await expect(phone.page.locator("#alert-bar")).to_be_hidden()
 
 
+async def turn_on_speech(phone: Phone) -> None:
+    """Turn on spoken directions, and forget what the voice has said until then."""
+    # The first direction waits for an answer of the server, and could be spoken later.
+    await expect(phone.page.locator("#turn-spoken")).to_contain_text("Head north")
+    await phone.tap("Speak the directions")
+    assert await phone.page.evaluate("signals.splice(0)")
+
+
 async def test_a_long_press_raises_it_and_the_phone_stays_silent(town: Town, phone: Phone) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
-    await phone.tap("Speak the directions")
-    await page.evaluate("signals.length = 0")
+    await turn_on_speech(phone)
     await press_silently(phone)
     await expect_calls(town, phone, True)
     link = town.one(ALARM_LINK, number)
@@ -128,11 +135,10 @@ async def test_one_from_another_device_stops_directions_and_notifications(
 ) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
-    await phone.tap("Speak the directions")
+    await turn_on_speech(phone)
     town.call("raise_sos", phone.walker, silent=True)
     token = town.one(ALARM_LINK, number).partition("#")[2]
     town.one("select api.resolve_by_link(%s, news => 1)", token)
-    await page.evaluate("signals.length = 0")
     await leave_route(town, phone)
 
     # This warning was on its way to the phone when she raised the SOS.
