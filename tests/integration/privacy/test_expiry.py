@@ -27,10 +27,10 @@ from worker.jobs import redis_files
 pytestmark = pytest.mark.xdist_group("people")
 
 
-TRACES = rf"-77\.03|(?<![:\d])38\.91|52B81E85EB4153C0|by the river|\+44207946000|mum@mail|{ANNA}"
+TRACES = rf"-77\.03|(?<!\d:)38\.91|52B81E85EB4153C0|by the river|\+44207946000|mum@mail|{ANNA}"
 """Anna's coordinates, as text and as part of a geometry, and her words, addresses and id.
 
-The latitude must not follow a colon or a digit, or it would match a time such as 02:17:38.91.
+The latitude must not follow a digit and a colon, or it would match a time such as 02:17:38.91.
 """
 TIMES = """
 select a.attrelid::regclass::text, string_agg(format('%1$I = %1$I - $1', a.attname), ', ')
