@@ -24,7 +24,7 @@ endef
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint generate drift check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration clients docs lock units
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint generate drift check quick-tests test test-all test-rest test-core test-servers test-matrix test-machines bench migration clients docs lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -115,7 +115,7 @@ generate: venv ## rewrite every generated file, from a temporary database
 drift: ## check that the generated files and the hand-kept lists agree with the sources
 	@deploy/local/packages.sh test
 	@$(MAKE) -s venv
-	$(BIN)/pytest --tier=drift --quiet --tb=short
+	$(BIN)/pytest --tier=drift --quiet --tb=short $(PYTEST)
 
 clients: venv ## regenerate the clients' types from OpenAPI, and the console's copy of the TypeScript client
 	$(BIN)/python clients/python/generate.py
@@ -146,7 +146,9 @@ check: drift ## run `make drift`, the linters, unit tests and SQL tests (about t
 quick-tests:
 	$(BIN)/pytest tests/unit tests/sql
 
-test: ## run most unit and SQL tests, and end-to-end tests of each part, on temporary servers (PROCESSES=3)
+HANGS := -o faulthandler_timeout=600 -o faulthandler_exit_on_timeout=true
+
+test: ## run most unit and SQL tests, some evenings, and end-to-end tests of each part, on temporary servers (PROCESSES=3)
 test-all: ## run the whole main suite
 test-rest: ## run the tests of the main suite that `make test` leaves out
 test: TIER := --tier=first
@@ -156,7 +158,12 @@ test test-all test-rest:
 	@deploy/local/packages.sh test
 	@$(MAKE) -s venv
 	$(BIN)/pytest $(TIER) --numprocesses $(or $(PROCESSES),3) --dist $(or $(DIST),loadgroup) --no-loadscope-reorder \
-		-o faulthandler_timeout=600 -o faulthandler_exit_on_timeout=true
+		$(HANGS) $(PYTEST)
+
+test-core:
+	@deploy/local/packages.sh test
+	@$(MAKE) -s venv
+	$(BIN)/pytest --tier=core -m core $(HANGS) $(PYTEST)
 
 test-servers: ## run the tests that kill, stop or promote servers, have a time limit, or need WebKit (root, idle machine)
 	@deploy/local/packages.sh test-servers

@@ -59,7 +59,8 @@ from tests.support.waiting import MAX_WAIT_S
 PREFIX = "saferoute-test-"
 TESTS = Path(__file__).parent
 LONG = (
-    *("contract", "contract/pages", "washington", "life_cycle", "releases", "profile", "install"),
+    *("contract-a-to-h", "contract-i-to-z", "contract/pages"),
+    *("washington", "life_cycle", "releases", "profile", "install"),
     *("dba/test_peculiar_database.py", "sql/test_pgtap.py", "growth/test_growth.py"),
     "growth/test_locks.py",
 )
@@ -77,8 +78,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--tier",
         choices=tiers.TIERS,
-        help="run the tests of `make drift` (drift), those of `make test` (first), "
-        "or those that `make test` leaves out (second: browser and rest)",
+        help="run the tests of one part of .ci/run, where `make test` is first, "
+        "or all that `make test` leaves out (second)",
     )
     parser.addoption("--domain", choices=domains.DOMAINS, help="run the tests of one domain")
 
@@ -98,6 +99,15 @@ def pytest_runtest_setup() -> None:
         time.sleep(seconds_left + 1)
 
 
+def group_of(file: Path) -> str:
+    if file.parts[0] not in SHARING:
+        return str(file)
+    # As one group, these files would keep one process busy for too long.
+    if file.parent.name == "contract":
+        return "contract-a-to-h" if file.name < "test_i" else "contract-i-to-z"
+    return str(file.parent)
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Assign each test to an xdist group, whose tests run in one process.
 
@@ -105,9 +115,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """
     for item in items:
         if item.get_closest_marker("xdist_group") is None:
-            path = item.path.relative_to(TESTS)
-            shares = path.parts[0] in SHARING
-            item.add_marker(pytest.mark.xdist_group(str(path.parent if shares else path)))
+            item.add_marker(pytest.mark.xdist_group(group_of(item.path.relative_to(TESTS))))
 
     def rank(item: pytest.Item) -> int:
         group = item.get_closest_marker("xdist_group").args[0]

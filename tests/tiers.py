@@ -1,4 +1,4 @@
-"""A pytest plugin that selects the tests of `make test`, the others, or those of `make drift`."""
+"""A pytest plugin that selects the tests of one part of `.ci/run`, such as `make test`."""
 
 from collections import Counter
 from collections.abc import Generator
@@ -40,15 +40,9 @@ FIRST = {
     ),
     "Redis Cluster": ("integration/common/test_redis.py", "contract/people/test_sessions.py"),
     "rate limits": ("contract/limits/", "contract/test_api_keys.py"),
-    "AI usage": (
-        "integration/routes/test_ai_cost.py",
-        "integration/routes/test_analyses.py",
-        "integration/routes/test_ai_spending.py",
-    ),
-    "cost and traffic": (
-        "integration/operations/test_plan.py",
-        "integration/project/test_reference.py",
-    ),
+    "AI usage": ("integration/routes/test_ai_spending.py",),
+    "cost and traffic": ("integration/operations/test_plan_costs.py",),
+    "simulated evenings": ("evenings/test_evenings.py::test_seeded_evenings",),
     "an SOS up to its SMS": (
         "contract/test_calls_for_help.py",
         "integration/messaging/test_deliveries.py",
@@ -68,6 +62,7 @@ DRIFT = (
     "contract/clients/test_generated.py",
     "contract/test_description.py::test_the_committed_openapi_file_is_up_to_date",
     "contract/test_description.py::test_the_list_of_endpoints_is_up_to_date",
+    "dba/test_own_objects.py::test_every_function_still_compiles",
     "integration/partitions/test_entry_page.py",
     "integration/people/test_addresses.py::test_the_numbering_plans_in_sql_match",
     "integration/project/test_reference.py",
@@ -86,28 +81,41 @@ DRIFT = (
     "unit/project/test_tiers.py",
 )
 """The tests of `make drift`, which compare generated files and hand-kept lists with the sources."""
+BROWSER = ("contract/pages/", "manual/test_site.py", "profile/test_playground.py")
+"""The tests that drive a browser, which needs much of the CPU itself."""
 _PREFIXES = {
-    "first": tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries),
     "drift": tuple(f"tests/{entry}" for entry in DRIFT),
+    "first": tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries),
+    "browser": tuple(f"tests/{entry}" for entry in BROWSER),
 }
-TIERS = ("drift", "first", "second", "browser", "rest")
-"""The second tier consists of the last two. Each test of `drift` is also in another tier."""
+TIERS = ("drift", "first", "browser", "rest", "second", "core")
+"""Each test of the main suite is in one of the first four tiers.
+
+`second` is all that `first` leaves out. `core` has the tests with that mark, and needs `-m core`.
+"""
 _left_out: set[str] = set()
 """The files that have tests outside the first tier."""
 
 
 def _tiers_of(item: pytest.Item) -> tuple[str, ...]:
-    drift = ("drift",) if item.nodeid.startswith(_PREFIXES["drift"]) else ()
+    if item.get_closest_marker("core"):
+        return ("core",)
+    if item.nodeid.startswith(_PREFIXES["drift"]):
+        return "drift", "second"
     is_slow = item.nodeid.removeprefix("tests/").startswith(SLOW)
     if item.nodeid.startswith(_PREFIXES["first"]) and not is_slow:
-        return *drift, "first"
-    return *drift, "second", "browser" if {"browser", "page"} & set(item.fixturenames) else "rest"
+        return ("first",)
+    return "browser" if item.nodeid.startswith(_PREFIXES["browser"]) else "rest", "second"
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Spare a quick tier the import of the other test files, which every worker would repeat."""
+    """Spare a small tier the import of the other test files, which every worker would repeat."""
     tier = config.getoption("tier")
-    if tier not in _PREFIXES or not collection_path.match("test_*.py"):
+    if not collection_path.match("test_*.py"):
+        return None
+    if tier == "core":
+        return None if "mark.core" in collection_path.read_text() else True
+    if tier not in _PREFIXES:
         return None
     name = collection_path.relative_to(config.rootpath).as_posix()
     if any(name.startswith(prefix.partition("::")[0]) for prefix in _PREFIXES[tier]):

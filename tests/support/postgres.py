@@ -7,6 +7,7 @@ import os
 import secrets
 import shutil
 import subprocess
+import sys
 from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -47,6 +48,8 @@ RUN_FOLDER = "PYTEST_RUN_FOLDER"
 """The environment variable with the folder that all processes of a test run share."""
 TEMPLATE = "saferoute_tmpl"
 """The database in which the schema and pgTAP are installed."""
+KEPT = Path(sys.prefix, "test-template")
+"""The folder in which the server with `TEMPLATE` is kept between test runs."""
 
 
 @dataclass(frozen=True)
@@ -136,20 +139,45 @@ def installed_server(data: Path) -> tuple[Primary, datetime]:
     """Create a stopped PostgreSQL server in `data` that contains the database `TEMPLATE`.
 
     Return the server and the time at which its schema was installed. Installing takes seconds, so
-    only the first process of a test run installs, and every caller gets a copy of that data
-    directory.
+    every caller gets a copy of one data directory, which is kept until its sources change.
     """
-    made = Path(os.environ[RUN_FOLDER]) / "installed"
-    with made.with_suffix(".lock").open("w") as lock:
+    kept = KEPT / _digest_of_template()
+    password = kept / "password"
+    with KEPT.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        password = made.with_suffix(".secret")
         if not password.exists():
+            shutil.rmtree(KEPT, ignore_errors=True)
+            kept.mkdir(mode=0o700, parents=True)
+            # The user postgres may be unable to reach the folder of the kept copy.
+            made = Path(os.environ[RUN_FOLDER], f"installed-{kept.name}")
             secret = secrets.token_urlsafe(16)
             _make_installed_server(Primary(Server(made, free_port()), secret))
-            password.touch(mode=0o600)
+            subprocess.run(["mv", made, kept / "data"], check=True)
             password.write_text(secret)
-    installed_at = datetime.fromtimestamp(password.stat().st_mtime, UTC)
-    return Primary(copied_server(made, data), password.read_text()), installed_at
+        installed_at = datetime.fromtimestamp(password.stat().st_mtime, UTC)
+        return Primary(copied_server(kept / "data", data), password.read_text()), installed_at
+
+
+def _digest_of_template() -> str:
+    """Return a digest of everything that decides what a new template contains.
+
+    That includes the hour, because the template holds the time of its installation, and tests
+    expect a new installation.
+    """
+    code = (
+        *REPOSITORY.glob("ops/database/schema/*.py"),
+        *REPOSITORY.glob("ops/servers/postgres*.py"),
+        *REPOSITORY.glob("migrations/*.sql"),
+        *REPOSITORY.glob("tests/sql/helpers/*.sql"),
+        Path(__file__),
+    )
+    facts = (
+        [(source.name, source.digest) for source in sources.files()],
+        [(path.name, path.read_bytes()) for path in sorted(code)],
+        os.geteuid(),
+        datetime.now(UTC).strftime("%F %H"),
+    )
+    return hashlib.sha256(repr(facts).encode()).hexdigest()[:16]
 
 
 def copied_server(made: Path, data: Path) -> Server:
