@@ -48,6 +48,8 @@ RELEASES = {
     "from ops.loading.streets.command import load",
     "a4834f4": "from ops.database.schema.sources import install; "
     "from ops.loading.streets.command import load",
+    "39500b9": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 OLDER = list(RELEASES)[-2]

@@ -40,7 +40,7 @@ def test_nothing_changes_until_the_programs_have_stopped(cluster_directory: Path
                     assert done.returncode == 2, (command, done.stdout, done.stderr)
                     assert "Stop the platform" in done.stderr
                     assert login in done.stderr
-                assert "0117" in saferoute_here("migrate", "--dry-run", **settings).stdout
+                assert "0131" in saferoute_here("migrate", "--dry-run", **settings).stdout
         assert db.execute(INSTALLED).fetchone() == before
 
         wait_for(lambda: not db.execute(CONNECTED, [list(LOGINS)]).rowcount, "the sessions to end")

@@ -11,8 +11,8 @@ import psycopg
 from ops.database.schema.migrations import Migration
 from ops.shared.errors import OperatorError
 
-PREVIOUS_VERSION = "1.5"
-PREVIOUS_LAST_MIGRATION = 117
+PREVIOUS_VERSION = "1.6"
+PREVIOUS_LAST_MIGRATION = 131
 _CONNECTED = """
 select string_agg(distinct usename::text, ' and ') from pg_stat_activity
 where datname = current_database() and usename in ('authenticator', 'worker')

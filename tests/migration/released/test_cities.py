@@ -8,6 +8,9 @@ from tests.migration.released.upgrades import Upgrade, crime_totals, only
 
 pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
+IS_SHOWN = """(d.source, d.category) not in (
+    select source, category from core.crime_precision where level = 'hidden'
+)"""
 CORNER = """
 select a.name, b.name, st_x(st_endpoint(a.geom)), st_y(st_endpoint(a.geom))
 from core.road_edges as a inner join core.road_edges as b on b.source = a.target
@@ -30,7 +33,8 @@ def test_analysts_see_the_same_risk(upgrade: Upgrade, migrated: psycopg.Connecti
 
 def test_analysts_count_the_same_crimes(upgrade: Upgrade, migrated: psycopg.Connection) -> None:
     totals = crime_totals(migrated)
-    [(stored,)] = migrated.execute("select count(*) from core.crime_data where source <> 'people'")
+    shown = f"select count(*) from core.crime_data as d where source <> 'people' and {IS_SHOWN}"
+    [(stored,)] = migrated.execute(shown)
     assert sum(crimes for _, crimes in totals["crimes_by_cell_year"]) == stored
     # Versions before 1.0.0 withheld small groups, or assigned crimes to cities by another rule.
     if not upgrade.name.startswith(("266efe9", "6ff6b81", "9f1e343")):
@@ -99,11 +103,12 @@ def test_night_routes_avoid_woodland_trails_on_a_map_imported_before_the_migrati
 def test_recent_crimes_are_counted_right_after_the_migration(migrated: psycopg.Connection) -> None:
     """The migration fills core.recent_crimes, so no refresh of the risk is needed."""
     counted, stored = migrated.execute(
-        """
+        f"""
         select (select sum(crimes) from core.recent_crimes), count(*)
         from core.cities as c, upper(core.city_data_period(c.city_id)) as until,
             core.crime_data as d
         where d.geom && core.risk_area(c) and d.occurred_at between until - interval '1 y' and until
+            and {IS_SHOWN}
         """
     ).fetchone()
     assert counted == stored >= 90

@@ -74,6 +74,16 @@ OPERATORS_OWN = {
         "core.rate_limits",
         "core.site",
     ),
+    "39500b9.dump": (
+        "core.analytics_settings",
+        "core.branding",
+        "core.clock",
+        "core.crime_precision",
+        "core.last_backup",
+        "core.message_limits",
+        "core.rate_limits",
+        "core.site",
+    ),
 }
 """Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
 EARLIER_RULE = '(alert_positions,"Positions sent during an alert",,"until the alert ends",,f,f)'
