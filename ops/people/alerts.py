@@ -35,7 +35,10 @@ def list_open(as_json: console.AsJson = False) -> None:
 
     The list names no person and no place.
     """
-    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with (
+        maintenance.connect_urgently() as connection,
+        connection.cursor(row_factory=dict_row) as cursor,
+    ):
         console.show(cursor.execute(_OPEN).fetchall(), as_json)
 
 
@@ -47,7 +50,7 @@ def resolve(
 
     Its contacts are told that the staff have closed it, and are asked to check on the walker.
     """
-    with maintenance.connect() as connection:
+    with maintenance.connect_urgently() as connection:
         answer = connection.execute("select ops.resolve_alert(%s)", [alert]).fetchone()
     if answer != (True,):
         raise OperatorError(f"{alert} is not an open alert: `saferoute alerts list` lists them")
@@ -94,7 +97,7 @@ def replay(
         if found:
             typer.echo("Nothing was sent. Add --yes to send these messages again.", err=True)
         return
-    with maintenance.connect() as connection:
+    with maintenance.connect_urgently() as connection:
         sent = [
             {"delivery_id": row["delivery_id"], "queued": answer[0]}
             for row in found
@@ -131,5 +134,8 @@ def verify(
 
 
 def _dead_letters(delivery: UUID | None, are_open: bool) -> list[dict[str, Any]]:
-    with maintenance.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+    with (
+        maintenance.connect_urgently() as connection,
+        connection.cursor(row_factory=dict_row) as cursor,
+    ):
         return cursor.execute(_DEAD, [delivery, are_open, delivery]).fetchall()

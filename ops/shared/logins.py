@@ -5,6 +5,7 @@ import re
 import psycopg
 
 from common.settings import sessions, settings
+from ops.shared import database_errors
 from ops.shared.errors import OperatorError
 
 
@@ -40,17 +41,20 @@ def explain_failure(error: psycopg.OperationalError) -> str:
             f"PostgreSQL rejected the password of {role}: check {setting}, or finish its change "
             "(docs/how-to/change-secrets.md)"
         )
-    return f"cannot use PostgreSQL: {str(error).splitlines()[0]}. See `saferoute status`"
+    return f"cannot use PostgreSQL: {database_errors.reason(error)}. See `saferoute status`"
 
 
 def answers(conninfo: str) -> bool:
-    """Return whether the server accepts a connection. A wrong password raises an error."""
+    """Return whether the server is up, even if it has no connection left.
+
+    A wrong password raises an error.
+    """
     try:
         psycopg.connect(conninfo).close()
     except psycopg.OperationalError as error:
         if "password authentication failed" in str(error):
             raise
-        return False
+        return database_errors.has_no_connection_left(error)
     return True
 
 

@@ -16,9 +16,16 @@ from typing import Any
 import psycopg
 import typer
 from psycopg.rows import class_row, dict_row
-from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_random
+from tenacity import (
+    Retrying,
+    retry_if_exception,
+    retry_if_exception_type,
+    stop_after_attempt,
+    wait_random,
+)
 
 from common.settings import sessions, settings
+from ops.shared import database_errors
 from ops.shared.errors import OperatorError
 
 LOCK_TIMEOUT = 40
@@ -132,11 +139,35 @@ def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
         if address
         else {}
     )
+    return _open(psycopg.conninfo.make_conninfo(settings().owner_conninfo, **where), OPTIONS)
+
+
+def connect_urgently() -> psycopg.Connection:
+    """Connect as `connect` does, for a short command that must work while connections are used up.
+
+    If the owner is refused for that reason, log in as the admin, and act as the owner. The admin is
+    outside the owner's limit, and PostgreSQL reserves a few connections for a superuser.
+    """
+    try:
+        return connect()
+    except psycopg.OperationalError as error:
+        if not database_errors.has_no_connection_left(error):
+            raise
+        # The few reserved connections may be taken for a moment, as by another check.
+        retrying = Retrying(
+            retry=retry_if_exception(database_errors.has_no_connection_left),
+            stop=stop_after_attempt(5),
+            wait=wait_random(0.1, 0.3),
+            reraise=True,
+        )
+        with suppress(psycopg.OperationalError):
+            return retrying(_open, settings().admin_conninfo, f"{OPTIONS} -c role=saferoute_owner")
+        raise
+
+
+def _open(conninfo: str, options: str) -> psycopg.Connection:
     connection = psycopg.connect(
-        psycopg.conninfo.make_conninfo(settings().owner_conninfo, **where),
-        options=OPTIONS,
-        application_name="saferoute upkeep",
-        autocommit=True,
+        conninfo, options=options, application_name="saferoute upkeep", autocommit=True
     )
     # Commands delete files and check standbys after a commit, so it must be on disk by then.
     connection.execute(
@@ -180,7 +211,7 @@ def with_lock_retries[Outcome](
 
 def explain(error: OperatorError | psycopg.Error) -> str:
     """Return an error as one line, with PostgreSQL's detail unless that may quote a row."""
-    message = str(error).strip().partition("\n")[0]
+    message = database_errors.reason(error)
     if isinstance(error, OperatorError | psycopg.IntegrityError | psycopg.DataError):
         return message
     detail = error.diag.message_detail

@@ -15,7 +15,7 @@ from typing import Any
 import psycopg
 import typer
 
-from ops.shared import console
+from ops.shared import console, database_errors
 from ops.shared.errors import OperatorError
 
 PARTS = ("decisions", "alarms", "bookkeeping")
@@ -125,7 +125,7 @@ def save(servers: Iterable[str], moment: datetime, path: Path) -> None:
                     cursor.close()
                 break
             except psycopg.Error as error:
-                reasons.append(str(error).partition("\n")[0])
+                reasons.append(database_errors.reason(error))
         else:
             if path.exists():
                 return

@@ -11,7 +11,7 @@ from common.settings.addresses import host_and_port
 from ops.database.backups import beside, carry_over, dropped, repair_tables, unrepaired
 from ops.database.backups.repair_periods import PeriodRepair
 from ops.database.backups.repair_tables import BUSY, Outcome, Table, exists
-from ops.shared import console, maintenance
+from ops.shared import console, database_errors, maintenance
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -81,7 +81,7 @@ def repair(
             "lacks. Make a copy of a later moment before the mistake, and repair again."
         ) from error
     except psycopg.Error as error:
-        reason = str(error).partition("\n")[0]
+        reason = database_errors.reason(error)
         advice = "Run it again." if isinstance(error, BUSY) else "See `saferoute check`."
         raise OperatorError(f"The repair did not finish: {reason}. {advice}") from error
     _show(outcomes, missing, others, is_done=yes)

@@ -30,6 +30,7 @@ from ops.database.schema.migrations import Applied, Migration
 from ops.database.schema.session import LOCK_ERRORS, Done, OnProgress, RetryPolicy, Session
 from ops.database.schema.sources import Source
 from ops.database.schema.switch import Switch
+from ops.shared import database_errors
 from ops.shared.errors import OperatorError
 
 __all__ = ["Done", "RetryPolicy"]
@@ -94,7 +95,7 @@ def bring_up_to_date(
             try:
                 sources.install(conninfo, found)
             except psycopg.Error as error:
-                what = error.diag.message_primary or str(error).strip().partition("\n")[0]
+                what = error.diag.message_primary or database_errors.reason(error)
                 raise OperatorError(
                     f"{what}; nothing was installed (`saferoute install --check` lists what is "
                     "missing, and `saferoute install --sql` prints what needs a superuser)"
@@ -258,7 +259,7 @@ def _apply(session: Session, steps: Sequence[Step], state: State) -> None:
 def _failure_message(
     where: str, retry_policy: RetryPolicy, error: psycopg.Error, blocker: str
 ) -> str:
-    what = error.diag.message_primary or str(error).strip().partition("\n")[0]
+    what = error.diag.message_primary or database_errors.reason(error)
     if isinstance(error, LOCK_ERRORS):
         what += f" ({retry_policy.attempts} attempts of {retry_policy.lock_timeout:g} s). "
         what += f"It waited for {blocker}" if blocker else "Find the blocker in pg_stat_activity"

@@ -32,7 +32,7 @@ class _Session:
     def use(self) -> Iterator[psycopg.Connection]:
         """Wait for the session. If the block fails, close it, so that the next check reconnects."""
         with self._turn:
-            connection, self._idle = self._idle or maintenance.connect(), None
+            connection, self._idle = self._idle or maintenance.connect_urgently(), None
             try:
                 connection.execute(f"set statement_timeout = '{TIMEOUT_S}s'")
                 yield connection

@@ -29,6 +29,7 @@ from ops.deployment.checklist import (
 )
 from ops.deployment.checklist.context import Verdicts, one_session
 from ops.deployment.install import checks
+from ops.shared import database_errors
 from ops.shared.trial import is_trial
 
 Check = Callable[[Settings], Iterable[Result]]
@@ -102,7 +103,7 @@ def verdict_failure(error: psycopg.Error) -> str:
     """Say why the database gives no verdict."""
     if isinstance(error, _NOT_MIGRATED):
         return _OLD_SCHEMA
-    return f"{_FAILED}: {_reason(error)}"
+    return f"{_FAILED}: {database_errors.reason(error)}"
 
 
 def _is_step(result: Result) -> bool:
@@ -173,7 +174,7 @@ def run(
         except _NOT_MIGRATED:
             found[name] = [Finding(name, "warning", _OLD_SCHEMA)]
         except Exception as error:  # One broken check must not hide what the others find.
-            found[name] = [Finding(name, "problem", f"{_FAILED}: {_reason(error)}")]
+            found[name] = [Finding(name, "problem", f"{_FAILED}: {database_errors.reason(error)}")]
 
     # Use daemon threads and not an executor, which would wait for a hung check at exit.
     threads = [threading.Thread(target=attempt, args=[name], daemon=True) for name in every]
@@ -183,14 +184,6 @@ def run(
     for thread in threads:
         thread.join(max(end - time.monotonic(), 0))
     return dict(found)
-
-
-def _reason(error: Exception) -> str:
-    reason = str(error).partition("\n")[0] or type(error).__name__
-    # The error quotes the last server that was tried, which is a healthy standby.
-    if reason.endswith(("session is read-only", "server is in hot standby mode")):
-        return "the primary database is down or read-only. Look at its disks and its log"
-    return reason
 
 
 def _of_subjects(examiners: Mapping[str, Callable[[Settings], Verdicts]]) -> dict[str, Check]:

@@ -14,6 +14,7 @@ from psycopg.conninfo import make_conninfo
 from common.settings import Settings
 from common.system.findings import Finding
 from ops.database.schema import sources
+from ops.shared import database_errors
 
 _SESSIONS = 6
 """The number of sessions opened to each address, to detect load balancing over several servers.
@@ -84,7 +85,7 @@ def check(settings: Settings) -> Iterator[Finding]:
 
 def reason(error: psycopg.Error) -> str:
     """Return the cause of an error in one line, without libpq's repetition of the address."""
-    line = error.diag.message_primary or str(error).strip().partition("\n")[0]
+    line = error.diag.message_primary or database_errors.reason(error)
     return re.sub(r"^.*failed: +(FATAL: +)?", "", line)
 
 

@@ -25,6 +25,7 @@ from common.settings import Settings
 from common.system.findings import Finding
 from ops.database.partitions import client_programs
 from ops.deployment.install import needs
+from ops.shared import maintenance
 from ops.shared.errors import OperatorError
 
 _REDIS_MAJOR = 7
@@ -41,10 +42,10 @@ def redis(settings: Settings) -> list[Finding]:
         return [Finding("Redis", "problem", str(error))]
 
 
-def pg_dump(settings: Settings) -> list[Finding]:
+def pg_dump(_: Settings) -> list[Finding]:
     """Check that this machine's pg_dump can archive partitions of the installed database."""
     try:
-        with psycopg.connect(settings.owner_conninfo) as connection:
+        with maintenance.connect_urgently() as connection:
             return pg_dump_for(connection.info.server_version // 10000)
     except psycopg.Error:
         return [
@@ -83,10 +84,10 @@ def route_engine() -> list[Finding]:
     ]
 
 
-def server_log(settings: Settings) -> list[Finding]:
+def server_log(_: Settings) -> list[Finding]:
     """Check that PostgreSQL is configured not to write walkers' positions to its log."""
     try:
-        with psycopg.connect(settings.owner_conninfo) as connection:
+        with maintenance.connect_urgently() as connection:
             return log_findings(unset_log_settings(connection))
     except psycopg.Error:
         return [Finding("server log", "warning", "not checked: the database does not answer")]

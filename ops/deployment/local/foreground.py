@@ -15,6 +15,7 @@ from ops.deployment.local.profile import Profile
 from ops.deployment.local.programs import supervisors_configuration
 from ops.servers.supervision import Supervisor
 from ops.servers.waiting import wait
+from ops.shared import database_errors
 from ops.shared.errors import OperatorError
 
 _RETRY_S = 10
@@ -57,7 +58,7 @@ def _start_with_retries(supervisor: Supervisor, start: Callable[[], None]) -> No
         try:
             start()
         except (OperatorError, psycopg.Error, OSError) as error:
-            reason = str(error).partition("\n")[0]
+            reason = database_errors.reason(error)
             print(
                 f"saferoute: The platform did not start, and will retry in {_RETRY_S} s. {reason}",
                 file=sys.stderr,

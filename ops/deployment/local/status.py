@@ -4,12 +4,13 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from pathlib import Path
 
+import psycopg
 import typer
 from rich.table import Table
 
 from ops.deployment.local.profile import Profile
 from ops.servers.processes import answers
-from ops.shared import logins, public_address
+from ops.shared import database_errors, logins, public_address
 from ops.shared.console import print_table
 
 _SILENT = "does not answer"
@@ -93,7 +94,10 @@ def _standby_lags(profile: Profile) -> dict[str, str]:
     primary = logins.server_conninfo(profile.primary.server.port)
     if not logins.answers(primary):
         return {profile.primary.name: _SILENT}
-    lags = {standby.name: standby.lag(primary) for standby in profile.standbys}
+    try:
+        lags = {standby.name: standby.lag(primary) for standby in profile.standbys}
+    except psycopg.OperationalError as error:
+        return {profile.primary.name: database_errors.reason(error)}
     return {profile.primary.name: "primary"} | {
         name: f"{lag.size / 1e6:,.1f} MB, {lag.seconds:.1f} s" if lag else _NOT_STREAMING
         for name, lag in lags.items()

@@ -28,7 +28,7 @@ from ops.loading.crimes.formats import (
 from ops.loading.crimes.layers import Source
 from ops.loading.crimes.summary import Summary
 from ops.loading.importing import importing, in_background
-from ops.shared import priority
+from ops.shared import database_errors, priority
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -169,7 +169,7 @@ def _refresh_statistics_and_risk(
             wait([analyzing])
         raise OperatorError(
             f"{name} is loaded, but the risk of streets could not be updated "
-            f"({str(error).splitlines()[0]}): run `saferoute refresh-risk`"
+            f"({database_errors.reason(error)}): run `saferoute refresh-risk`"
         ) from error
 
 
