@@ -49,11 +49,11 @@ export async function handOverDevice(after) {
   // Earlier releases stored no stamp.
   const before = recall("owner") ?? { person: after.person, isSignedIn: after.person !== null };
   if (isGone(before, after)) {
-    await Promise.all(["walk", "alert", "after-code", "refused-end"].map(remove));
+    await Promise.all(["walk", "alert", "after-code", "refused-end", "set-up"].map(remove));
     eraseFrom("localStorage", (key) => FOR_AN_ALARM.includes(key));
   } else if (hasLeft(before, after)) {
-    const walk = await read("walk");
-    await Promise.all([write("walk", walk && withoutRoute(walk)), remove("refused-end")]);
+    const walk = (await read("walk")) ?? (await read("set-up"))?.walk;
+    await Promise.all([write("walk", walk && withoutRoute(walk)), remove("refused-end"), remove("set-up")]);
   }
   if (hasLeft(before, after)) {
     eraseFrom("localStorage", (key) => !OF_THE_DEVICE.includes(key) && !FOR_AN_ALARM.includes(key));

@@ -10,11 +10,11 @@ import { phoneTimeZone } from "../shared/city.js";
 import { now } from "../shared/clock.js";
 import { showDialog } from "../shared/dialog.js";
 import { make } from "../shared/dom.js";
-import { outbox } from "../shared/outbox.js";
 import { lastFix } from "../shared/position.js";
 import { preference } from "../shared/preferences.js";
 import { t } from "../shared/words.js";
 import { askToEndWalk } from "./end-walk.js";
+import { setUpWatch } from "./set-up.js";
 import { findWalkElsewhere, takeUp, tracking } from "./tracking.js";
 import { inMinutes, minutesAllowed, WITHOUT_POSITIONS } from "./watch-changes.js";
 
@@ -41,33 +41,6 @@ export async function mayStart() {
   }
   await askForFirstContact();
   return true;
-}
-
-/**
- * Send the calls that set up a watch, and resolve to the watch, or to undefined if the server has confirmed none of them.
- *
- * If a response is lost, the server may already be watching. The remaining calls then go to the outbox, because ending the walk instead
- * could tell her contacts that something is wrong.
- * @param {string} journey_id
- * @param {[import("../shared/client.js").Name, object][]} calls
- */
-async function setUpWatch(journey_id, calls) {
-  let watch;
-  for (const [done, [name, given]] of calls.entries()) {
-    try {
-      watch = await rpc(name, { journey_id, ...given });
-    } catch (error) {
-      if (!watch && !error.isPassing) {
-        await outbox.add("end_journey", { journey_id, arrived: false });
-        throw error;
-      }
-      for (const [name, given] of calls.slice(done)) {
-        await outbox.add(name, { journey_id, ...given });
-      }
-      break;
-    }
-  }
-  return watch;
 }
 
 /**
@@ -110,7 +83,7 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
     tell_arrival: preference("tellArrival"),
     ...(watchBy === "time" && WITHOUT_POSITIONS),
   };
-  /** @type {[import("../shared/client.js").Name, object][]} */
+  /** @type {import("./set-up.js").Calls} */
   const calls = [["watch_journey", checks]];
   // In the first call, check-ins would take the place of the server's deadline.
   if (checkInEvery) {
@@ -122,5 +95,5 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
   if (note) {
     calls.push(["set_walk_note", { note }]);
   }
-  await takeUp(walk, await setUpWatch(journey_id, calls));
+  await takeUp(walk, await setUpWatch(walk, calls));
 }

@@ -18,6 +18,7 @@ import { onPersonLeft } from "../state/person.js";
 import { onRefresh, tellTabs } from "../state/state.js";
 import { deadlineOf } from "./due.js";
 import { keepScreenOn } from "./screen.js";
+import { finishSetUp } from "./set-up.js";
 import { isOutdated, walkOf } from "./watched-walk.js";
 
 /** @typedef {"screen" | "tracker" | "time"} WatchBy */
@@ -88,6 +89,8 @@ let writes = 0;
 let isPolling = false;
 /** @type {Promise<unknown> | undefined} */
 let resuming;
+/** @type {Promise<unknown> | undefined} */
+let settingUp;
 /** The ids of the walks that this page has ended. A slow response may still list them as running. */
 const endedIds = new Set();
 
@@ -354,6 +357,8 @@ export async function restoreWalk(walk) {
 
 /** Load the current walk from the browser's storage, because another tab may have started or ended it, and refresh its watch. */
 async function resume() {
+  settingUp ??= finishSetUp().catch(() => null);
+  await settingUp;
   const [stored, me] = await Promise.all([read("walk"), person()]);
   // Ignore a stored walk of another person. If nobody is signed in because the session has expired, keep showing the walk, with a request
   // to sign in.
