@@ -1,12 +1,93 @@
 """The console keeps her walk and her SOS on a network that hangs, fails or lies."""
 
 import asyncio
+from collections.abc import AsyncIterator
+from urllib.parse import unquote
 
-from playwright.async_api import Route, expect
+import pytest
+from playwright.async_api import Browser, Page, Route, expect
 
-from tests.contract.pages.steps import START, TIMER, of_watch
-from tests.support.console import Phone
+from tests.contract.pages.steps import SOS, START, TIMER, alerts, of_watch
+from tests.support.console import SCREEN, WITHOUT_WEBGL, Phone
+from tests.support.relay import FAULTS, Relay, relay_to
 from tests.support.served_town import Town, somebody_agrees
+from tests.support.waiting import MAX_WAIT_S, eventually
+
+PLACE_OF_CALL = "select max(st_y(geom)) from core.alerts where user_id = %s"
+NEWEST_PLACE = "select max(st_y(geom)) from core.alert_positions where user_id = %s"
+HAS_QUEUED = """async (lat) => {
+  const {src} = document.querySelector("script[src*='/console/']");
+  const {outbox} = await import(new URL("../shared/outbox.js", src));
+  while (!(await outbox.waiting()).some(({given}) => given.points?.[0].lat === lat)) {
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+}"""
+
+
+@pytest.fixture
+async def network(town: Town) -> AsyncIterator[Relay]:
+    async with relay_to(town.api.url) as relay:
+        yield relay
+
+
+@pytest.fixture
+async def used_phone(browser: Browser, town: Town, network: Relay) -> AsyncIterator[Phone]:
+    """Yield a phone behind the relay, which has stored the console and her contact."""
+    async with await browser.new_context(locale="en-GB", viewport=SCREEN) as context:
+        context.set_default_timeout(MAX_WAIT_S * 1000)
+        await context.add_init_script(WITHOUT_WEBGL)
+        phone = Phone(await context.new_page(), network.url)
+        somebody_agrees(town, phone.walker)
+        await phone.move(*START)
+        await phone.sign_in()
+        await phone.page.wait_for_function(
+            "() => navigator.serviceWorker.controller && localStorage['saferoute.contacts']"
+        )
+        yield phone
+
+
+async def text_to_contacts(page: Page) -> str:
+    return unquote(await page.get_attribute("#help-text", "href") or "")
+
+
+async def test_a_stored_page_opens_and_its_sos_works_on_every_network(
+    town: Town, used_phone: Phone, network: Relay
+) -> None:
+    page = used_phone.page
+    for fault in FAULTS:
+        network.switch(fault)
+        await page.goto(f"{network.url}/contacts", wait_until="commit")
+        await expect(page.locator("#account"), fault).to_have_text("Sign out")
+
+    await used_phone.tap(SOS)
+    await expect(page.locator("#help .call")).to_have_attribute("href", "tel:911")
+    await expect(page.locator("#help-text")).to_be_visible()
+    assert (await text_to_contacts(page)).startswith("sms:+4420")
+    network.switch(None)
+    await expect(page.locator("#help-state")).to_contain_text("lerting your contacts")
+    assert len(alerts(town, used_phone)) == 1
+
+
+@pytest.mark.parametrize("browser", ["chromium"], indirect=True)
+async def test_a_waiting_sos_follows_her_and_leaves_after_its_page_is_closed(
+    town: Town, used_phone: Phone, network: Relay
+) -> None:
+    page, her, fled_to = used_phone.page, used_phone.walker.person, 38.9033
+    await page.context.grant_permissions(["background-sync", "geolocation"], origin=network.url)
+    network.switch("refused")
+    await used_phone.tap(SOS)
+    await expect(page.locator("#help-text")).to_be_visible()
+    await used_phone.move(START[0], fled_to)
+    await asyncio.wait_for(page.evaluate(HAS_QUEUED, fled_to), MAX_WAIT_S)
+    await page.wait_for_function(
+        "() => document.querySelector('#help-text').href.includes('38.9033')"
+    )
+
+    await page.goto("about:blank")
+    assert alerts(town, used_phone) == []
+    network.switch(None)
+    await asyncio.to_thread(eventually, lambda: town.one(NEWEST_PLACE, her) == fled_to)
+    assert town.one(PLACE_OF_CALL, her) == fled_to
 
 
 async def test_a_reload_during_start_keeps_the_walk_on_this_phone(town: Town, phone: Phone) -> None:

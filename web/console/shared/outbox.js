@@ -78,15 +78,20 @@ outbox.onOutcome(async ({ call, answer, error, isFinal }) => {
   }
 });
 
-/** Retry the storage's failed writes, and ask the browser to go on sending the queue after this page has closed. */
+/** Ask the browser to go on sending the queue after this page has closed. */
+export async function sendAfterClosing() {
+  /** @type {any} */
+  const worker = await navigator.serviceWorker?.getRegistration().catch(() => null);
+  // Ignore a rejection: some browsers allow background sync only for installed apps.
+  await worker?.sync?.register("outbox").catch(() => null);
+}
+
+/** Retry the storage's failed writes, and hand the calls that are waiting to the service worker. */
 export function keepTrying() {
   setInterval(async () => {
     values.catchUp();
     if ((await outbox.waiting()).length) {
-      /** @type {any} */
-      const worker = await navigator.serviceWorker?.getRegistration();
-      // Ignore a rejection: some browsers allow background sync only for installed apps.
-      await worker?.sync?.register("outbox").catch(() => null);
+      await sendAfterClosing();
     }
   }, CHECK_MS);
 }

@@ -1,16 +1,18 @@
 // @ts-check
-// Send positions to the walker's open alerts while no walk is sending them.
+// Send positions to the walker's open alerts while no walk is sending them, and keep an SOS that is waiting at her newest position.
 //
 // The page cannot know whether a code was the duress code, so it also sends positions for a while after every code. The server discards
 // them unless an alert is open. Nothing here may show on the screen. For that reason the positions bypass the outbox, which would hold up
-// signing out while it has anything to send.
+// signing out while it has anything to send. Only those of a waiting SOS are queued, because they must arrive after it.
 
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
 import { now } from "../shared/clock.js";
 import { isDue, lastFix, noteFix, pointOf, whereAmI } from "../shared/position.js";
-import { read } from "../shared/store.js";
 import { onTracking, ownWalk } from "../walk/tracking.js";
+import { followsCode } from "./codes.js";
+import { moveWaitingSos, queuePosition } from "./help-call.js";
+import { isUnconfirmed } from "./help-store.js";
 
 const CHECK_MS = 3000;
 /** Browsers report no positions while the phone stands still, so request one this often. */
@@ -18,7 +20,8 @@ const HEARTBEAT_MS = 30000;
 /** The server keeps only this many positions of one call. */
 const MOST_POINTS = 100;
 
-let isAlertOpen = () => false;
+/** @type {() => any} */
+let ownAlert = () => null;
 /** @type {number | null} */
 let sensor = null;
 /** @type {import("../shared/position.js").Fix | null} */
@@ -29,15 +32,16 @@ let unsent = [];
 let isSending = false;
 
 async function isWanted() {
-  const me = await person();
-  if (!me || ownWalk()) {
-    return false;
-  }
-  if (isAlertOpen()) {
+  if (isUnconfirmed(ownAlert())) {
     return true;
   }
-  const code = await read("after-code");
-  if (code?.person !== me || now() > code.until) {
+  if (!(await person()) || ownWalk()) {
+    return false;
+  }
+  if (ownAlert()) {
+    return true;
+  }
+  if (!(await followsCode())) {
     return false;
   }
   // Never make the browser ask for permission, because its question would give the walker away. Safari may report "prompt" although it
@@ -68,6 +72,11 @@ async function send() {
 async function take(fix) {
   if (fix && sensor !== null && isDue(fix, lastTaken)) {
     lastTaken = fix;
+    if (isUnconfirmed(ownAlert())) {
+      // A walk queues its own positions.
+      await (ownWalk() ? moveWaitingSos(fix) : queuePosition(fix)).catch(() => null);
+      return;
+    }
     const point = await pointOf(fix);
     unsent.push(point);
     await send();
@@ -93,9 +102,9 @@ async function check() {
   await send();
 }
 
-/** @param {() => boolean} isOpen Returns whether an alert is open that needs this device's position. */
-export function beginAlertPositions(isOpen) {
-  isAlertOpen = isOpen;
+/** @param {() => any} findAlert Returns the open alert that needs this device's position, or null. */
+export function beginAlertPositions(findAlert) {
+  ownAlert = findAlert;
   onTracking(check);
   setInterval(check, CHECK_MS);
   check();

@@ -4,7 +4,7 @@
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
 import { now } from "../shared/clock.js";
-import { write } from "../shared/store.js";
+import { read, write } from "../shared/store.js";
 import { state } from "../state/state.js";
 
 /** After a code, alert-positions.js sends positions for this long. */
@@ -13,6 +13,12 @@ const FOLLOW_MS = 1800000;
 /** Store until when positions must be sent. @param {number} at When the code was used. */
 async function followAfterCode(at) {
   await write("after-code", { person: await person(), until: at + FOLLOW_MS });
+}
+
+/** Return whether she has lately used a code, which may have been the duress code. */
+export async function followsCode() {
+  const code = await read("after-code");
+  return Boolean(code) && code.person === (await person()) && now() <= code.until;
 }
 
 /**

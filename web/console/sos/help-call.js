@@ -18,6 +18,19 @@ export function newCall(fix, silent) {
   return { ...call, ...position, time_zone: phoneTimeZone(), ...(silent && { silent }) };
 }
 
+/**
+ * Write her position into an SOS that is still waiting, because she may have run from where she pressed. The first message to her contacts
+ * can leave before any later call arrives.
+ * @param {import("../shared/position.js").Fix} fix
+ */
+export const moveWaitingSos = ({ lon, lat, accuracy }) => outbox.amend(({ name }) => name === "raise_sos", { lon, lat, accuracy_m: accuracy });
+
+/** Queue a position for her alert. The SOS may be on its way already, so changing it is not enough. @param {import("../shared/position.js").Fix} fix */
+export async function queuePosition(fix) {
+  await moveWaitingSos(fix);
+  await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
+}
+
 /** Queue the last known position with its time. In the SOS itself, contacts would take it for her current position. */
 export async function queueOldPosition() {
   const fix = lastKnownFix();

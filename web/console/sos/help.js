@@ -9,8 +9,8 @@ import { rpc } from "../shared/call.js";
 import { currentCity, refreshLocalFacts } from "../shared/city.js";
 import { now } from "../shared/clock.js";
 import { byId, dialogById, inputById, say } from "../shared/dom.js";
-import { onSosSent, outbox } from "../shared/outbox.js";
-import { lastFix, pointOf, whereAmI } from "../shared/position.js";
+import { onSosSent, outbox, sendAfterClosing } from "../shared/outbox.js";
+import { lastFix, whereAmI } from "../shared/position.js";
 import { preference } from "../shared/preferences.js";
 import { ring } from "../shared/sound.js";
 import { reason, t } from "../shared/words.js";
@@ -22,7 +22,7 @@ import { onTracking, refreshWatch, tracking } from "../walk/tracking.js";
 import { beginAlertPositions } from "./alert-positions.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { drawEmergencyLinks, drawTextLink } from "./emergency.js";
-import { newCall, queueOldPosition } from "./help-call.js";
+import { newCall, queueOldPosition, queuePosition } from "./help-call.js";
 import { isFollowed, isOpen, isUnconfirmed, storeAlert, storedAlert, withoutPersonalData } from "./help-store.js";
 import { drawBar, drawDialog, eraseDialog } from "./help-view.js";
 import { isOfWatch } from "./help-words.js";
@@ -92,17 +92,8 @@ function openDialog() {
  */
 async function addPosition(id, fix) {
   update(id, { lacksPosition: !fix });
-  if (!fix || alert?.alert_id !== id || isEnding) {
-    return;
-  }
-  if (isUnconfirmed(alert)) {
-    await outbox.amend(({ name, given }) => name === "raise_sos" && given.alert_id === id, {
-      lon: fix.lon,
-      lat: fix.lat,
-      accuracy_m: fix.accuracy,
-    });
-  } else if (isOpen(alert)) {
-    await outbox.add("record_alert_points", { points: [await pointOf(fix)] });
+  if (fix && alert?.alert_id === id && isOpen(alert) && !isEnding) {
+    await queuePosition(fix);
   }
 }
 
@@ -119,7 +110,7 @@ async function confirm(id, answer) {
 async function sendSos(call) {
   const queued = person().then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
   queuing = queued.catch(() => null);
-  queued.then(() => call.lon ?? queueOldPosition()).catch(() => null);
+  queued.then(() => Promise.all([sendAfterClosing(), call.lon ?? queueOldPosition()])).catch(() => null);
   const isFinal = (error) => error.status === 401 || (!error.isPassing && error.code?.startsWith("SR"));
   await (await queued).attempt.catch((error) => (isFinal(error) ? Promise.reject(error) : noteUnsent(call.alert_id)));
 }
@@ -157,6 +148,7 @@ export async function callForHelp(kind = "sos") {
   tellTabs(alert);
   setTimeout(() => drill || noteUnsent(alert_id), SLOW_MS);
   const locating = fix || drill ? null : whereAmI(20000).catch(() => null);
+  const located = locating?.then((found) => queuing.then(() => addPosition(alert_id, found)));
   try {
     await sending;
   } catch (error) {
@@ -169,9 +161,7 @@ export async function callForHelp(kind = "sos") {
     }
     tellTabs(alert);
   }
-  if (locating) {
-    await addPosition(alert_id, await locating);
-  }
+  await located;
 }
 
 async function poll() {
@@ -358,7 +348,7 @@ export async function beginHelp() {
   });
   addEventListener("online", () => update(alert?.alert_id, { isKnownUnheard: false }));
   // Only the device that the walker carries may send positions. A computer left open at home would send the contacts there.
-  beginAlertPositions(() => isOpen(alert) && !isUnconfirmed(alert) && alert.isHere && !alert.drill);
+  beginAlertPositions(() => (isOpen(alert) && alert.isHere && !alert.drill ? alert : null));
   let hadEnded = false;
   onTracking(() => {
     if (tracking.watch?.state === "alarm" && !isOpen(alert) && alert?.alert_id !== tracking.watch.alert_id) {
