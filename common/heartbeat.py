@@ -18,6 +18,7 @@ FAREWELL_S = 2.0
 """How long a program that is being stopped may take to say so."""
 _ANY_HOSTS_ADDRESSES = ("127.0.0.1", "::1", "localhost", "0.0.0.0", "::")  # noqa: S104
 _UNIT = re.compile(r"/saferoute-([\w@-]+)\.service$", re.MULTILINE)
+_TARGET = "saferoute.target"
 
 logger = logging.getLogger("saferoute")
 
@@ -30,6 +31,24 @@ class Program(NamedTuple):
     kind: str
     manager: str | None
 
+    def heartbeat(self, is_stopped: bool) -> tuple[object, ...]:
+        """Return all arguments of `tasks.note_heartbeat`."""
+        return *self, is_stopped, enabled_units() if self.manager == "systemd" else None
+
+
+def enabled_units(folder: Path = Path("/etc/systemd/system")) -> list[str] | None:
+    """Return the programs that systemd starts at boot, or None if that cannot be read.
+
+    A cluster's host enables only `saferoute.target`, which lists them.
+    """
+    try:
+        units = [link.name for wants in folder.glob("*.wants") for link in wants.iterdir()]
+        if _TARGET in units:
+            units += (folder / _TARGET).read_text().replace("=", " ").split()
+    except OSError:
+        return None
+    return sorted({found[1] for unit in units if (found := _UNIT.search(f"/{unit}"))})
+
 
 def this_host(known: Settings) -> str:
     """Return this host's name, with any address of its own, since hosts may share a name."""
@@ -41,19 +60,19 @@ def this_program(known: Settings, kind: str, admin_port: int | None = None) -> P
     """Return this process under a name that it keeps when it restarts."""
     host = this_host(known)
     if name := os.environ.get("SUPERVISOR_PROCESS_NAME"):
-        return Program(host, name, kind, "stack" if _is_of_stack() else None)
+        return Program(host, name, kind, supervisors_manager(known))
     with suppress(OSError):
         if unit := _UNIT.search(Path("/proc/self/cgroup").read_text()):
             return Program(host, unit[1], kind, "systemd")
     return Program(host, kind if admin_port is None else f"{kind}:{admin_port}", kind, None)
 
 
-def _is_of_stack() -> bool:
-    """Return whether `saferoute stack up` has written the settings, and so manages the programs."""
-    try:
-        return any(part.name == "SAFEROUTE_SERVERS" for part in file.parts(environment_file()))
-    except OSError:
-        return False
+def supervisors_manager(known: Settings) -> str | None:
+    """Return the command that manages this installation's supervisord: `stack`, `ha` or none."""
+    with suppress(OSError):
+        if any(part.name == "SAFEROUTE_SERVERS" for part in file.parts(environment_file())):
+            return "stack"
+    return "ha" if known.patroni_port and not known.own_servers else None
 
 
 def log_failure(error: Exception) -> None:

@@ -8,7 +8,7 @@ import psycopg
 from common.heartbeat import this_program
 from common.settings import Settings
 
-_NOTE = "select tasks.note_heartbeat(%s, %s, %s, %s, %s)"
+_NOTE = "select tasks.note_heartbeat(%s, %s, %s, %s, %s, %s)"
 
 
 class Reporter:
@@ -27,7 +27,7 @@ class Reporter:
                 self._conninfo, autocommit=True, application_name="saferoute-routing heartbeat"
             )
         try:
-            cursor = await self._connection.execute(_NOTE, [*self._program, is_stopped])
+            cursor = await self._connection.execute(_NOTE, self._program.heartbeat(is_stopped))
         except psycopg.errors.ReadOnlySqlTransaction:
             await self.close()
             raise

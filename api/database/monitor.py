@@ -60,7 +60,7 @@ _IDENTITY = "select pg_postmaster_start_time()"
 
 It uses the server's start time, because several servers may share one network address.
 """
-_NOTE_HEARTBEAT = "select tasks.note_heartbeat($1, $2, $3, $4, $5)"
+_NOTE_HEARTBEAT = "select tasks.note_heartbeat($1, $2, $3, $4, $5, $6)"
 _READ_POSITION = "select is_standby, timeline, lsn from ops.wal_position()"
 # This query omits the timeline, which is slower to read and changes only with a promotion.
 _READ_LSN = """
@@ -183,7 +183,8 @@ class Monitor:
         async with timeout_without_lag(PRIMARY_TIMEOUT), self._turn:
             if self._connection is None:
                 raise asyncpg.InterfaceError("The monitoring connection to PostgreSQL is closed.")
-            return float(await self._connection.fetchval(_NOTE_HEARTBEAT, *program, is_stopped))
+            arguments = program.heartbeat(is_stopped)
+            return float(await self._connection.fetchval(_NOTE_HEARTBEAT, *arguments))
 
     def cut(self) -> None:
         """Close the connection, which releases this process's advisory lock (its place)."""

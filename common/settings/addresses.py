@@ -10,6 +10,8 @@ from pydantic import Field, SecretStr
 
 PGMQ = "pgmq://"
 """The broker URL that selects PostgreSQL (pgmq) as the task queue."""
+ETCD_PORT = 2379
+"""The port on which each database host of a cluster answers the clients of etcd."""
 SMTP_SCHEMES = ("smtp+starttls", "smtps", "smtp")
 Port = Annotated[int, Field(ge=0, le=65535)]
 _PATH = r"(/[\w.-]+)"

@@ -7,7 +7,7 @@ from ops.deployment import checklist
 from ops.deployment.checklist import verdict
 from ops.deployment.checklist.runner import verdict_failure
 
-_ABOUT_RUNNING = ("programs", "workers", "self_test", "replicas")
+_ABOUT_RUNNING = ("locks", "programs", "workers", "self_test", "replicas")
 
 
 def show() -> bool:

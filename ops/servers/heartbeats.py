@@ -1,30 +1,34 @@
-"""Read and reset the programs' heartbeats, for `stack up` and for a restore."""
+"""Tell the database which programs should run, and ask it which of them are silent."""
 
 from collections.abc import Collection
 from contextlib import suppress
 
 import psycopg
 
-from common.heartbeat import this_host
+from common.heartbeat import supervisors_manager, this_host
 from common.settings import settings
 from ops.shared import maintenance
 
-_FORGET_REMOVED = """
-select ops.forget_programs(host, name) from core.programs
-where host = %s and manager = 'stack' and name <> all(%s)
-"""
+_LIST = "select core.list_programs(%s, %s, %s)"
 _SILENT = "select name from ops.programs where host = %s and state = 'silent'"
 
 
-def silent_among(wanted: Collection[str]) -> set[str]:
-    """Return this host's dead or frozen programs, and forget those that are no longer wanted.
+def expect(programs: Collection[str], host: str | None = None) -> None:
+    """Tell the database which programs a host should have, by default this one.
 
-    Return none if the database cannot tell, because the programs must start even then.
+    Ignore a failure, because the programs must start even without the database.
     """
-    host = this_host(settings())
+    known = settings()
     with suppress(psycopg.Error), maintenance.connect() as connection:
-        connection.execute(_FORGET_REMOVED, [host, list(wanted)])
-        return {name for (name,) in connection.execute(_SILENT, [host])}
+        connection.execute("set lock_timeout = '2s'")
+        arguments = [host or this_host(known), supervisors_manager(known), list(programs)]
+        connection.execute(_LIST, arguments)
+
+
+def silent() -> set[str]:
+    """Return this host's dead or frozen programs, or none if the database cannot tell."""
+    with suppress(psycopg.Error), maintenance.connect() as connection:
+        return {name for (name,) in connection.execute(_SILENT, [this_host(settings())])}
     return set()
 
 

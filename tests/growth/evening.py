@@ -120,6 +120,7 @@ def _claim(town: MeteredTown, zoe: Walker) -> None:
     town.run("tasks.nudge", 100)
     town.run("tasks.wait_for_task", "alarm", "0", "0")
     town.run("tasks.note_heartbeat", "server", "worker-alarm-1", "worker-alarm", "stack", False)
+    town.run("tasks.note_auxiliary_programs", "server", "stack", {"gateway": True})
 
 
 def _try_every_call(town: MeteredTown, zoe: Walker, *actors: str, only: str = "") -> None:

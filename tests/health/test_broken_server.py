@@ -55,16 +55,13 @@ def test_a_certificate_with_ten_days_left(server: Server) -> None:
 
 def test_stopped_workers(server: Server) -> None:
     with server.stopped("worker-alarm-1", "worker-default", "worker-bulk"):
-        server.expect(
-            "availability: these programs are down: worker-alarm-1, worker-default, worker-bulk"
-        )
-        # The queue shows it too, which an installation without our supervisord depends on.
+        server.expect("programs: The program worker-bulk ", "has been stopped")
         server.expect("workers: ", "queue alarm")
 
 
 def test_a_stopped_beat(server: Server) -> None:
     with server.stopped("worker-beat"):
-        server.expect("availability: these programs are down: worker-beat")
+        server.expect("programs: The program worker-beat ", "has been stopped")
         # The self-test shows it too, as it would if beat were frozen.
         server.expect("self-test: ", "worker-beat")
 
@@ -72,13 +69,13 @@ def test_a_stopped_beat(server: Server) -> None:
 def test_a_dead_gateway(server: Server) -> None:
     with server.stopped("gateway"):
         server.expect("public address: ", "does not answer")
-        server.expect("availability: these programs are down: gateway")
+        server.expect("programs: The program gateway ", "has been stopped")
 
 
 @pytest.mark.parametrize("name", ["api-2", "routing"])
 def test_a_frozen_process(server: Server, name: str) -> None:
     with server.frozen(name):
-        server.expect(f"availability: running, but not ready: {name}")
+        server.expect(f"programs: The program {name} ", "has been silent")
 
 
 def test_a_frozen_redis(server: Server) -> None:

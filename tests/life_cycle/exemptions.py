@@ -33,7 +33,7 @@ _REASONS = {
         tasks.begin_self_test, tasks.fail_self_test, tasks.finish_self_test
     """,
     "It only reads the server's statistics.": "tasks.vacuum_holders",
-    "It writes only that a program runs.": "tasks.note_heartbeat",
+    "It writes only that a program runs.": "tasks.note_heartbeat, tasks.note_auxiliary_programs",
     "It writes or reads only the verdict on health.": "tasks.note_readings, tasks.verdict",
     "It only waits.": "tasks.wait_for_task",
     "It rolls back all that it writes, for a made-up walker.": "tasks.rehearse_alarm",

@@ -36,14 +36,16 @@ def concerns(stack: Stack) -> dict[str, str]:
 def test_the_remedy_revives_frozen_and_stopped_programs(stack: Stack) -> None:
     supervisor = Supervisor(stack.folder)
     frozen = ("api-2", "sos", "live-1", "routing", "worker-alarm-1", "worker-bulk", "worker-beat")
+    stopped = ("worker-default", "worker-alarm-2", "live-2")
     assert not concerns(stack)
     pids = stack.processes()
     os.kill(pids["redis-1"], signal.SIGSTOP)  # It must not hold up the repair of the others.
-    supervisor.stop_process("worker-default")
+    for name in stopped:
+        supervisor.stop_process(name)
     for name in frozen:
         os.killpg(pids[name], signal.SIGSTOP)
     try:
-        wait_for(lambda: concerns(stack).keys() == {*frozen, "worker-default"}, "all are named")
+        wait_for(lambda: concerns(stack).keys() == {*frozen, *stopped}, "all are named")
         [command] = {re.search("`saferoute (.*?)`", each)[1] for each in concerns(stack).values()}
         result = saferoute(*command.split(), **stack.environment)
         assert result.returncode == 0, result.stderr
@@ -68,6 +70,15 @@ def test_the_remedy_revives_a_frozen_gateway(stack: Stack) -> None:
             Supervisor(stack.folder).thaw("gateway")
 
 
+def test_the_remedy_starts_a_stopped_gateway(stack: Stack) -> None:
+    Supervisor(stack.folder).stop_process("gateway")
+    wait_for(lambda: concerns(stack).keys() == {"gateway"}, "the gateway is named", 60)
+    command = re.findall("`saferoute (.*?)`", concerns(stack)["gateway"])[0]
+    result = saferoute(*command.split(), **stack.environment)
+    assert result.returncode == 0, result.stderr
+    wait_for(lambda: not concerns(stack), "the concern ends", 60)
+
+
 def test_a_dead_program_that_is_no_longer_wanted_is_forgotten(stack: Stack) -> None:
     with stack.connect("admin", "primary") as db:
         db.execute("""
@@ -76,4 +87,4 @@ def test_a_dead_program_that_is_no_longer_wanted_is_forgotten(stack: Stack) -> N
     stack.up()
     with stack.connect("admin", "primary") as db:
         found = db.execute("select state from ops.programs where name = 'api-9'").fetchall()
-    assert found == [("stopped",)]
+    assert found == [("removed",)]

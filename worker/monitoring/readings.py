@@ -5,15 +5,17 @@ import socket
 import subprocess
 import threading
 import time
+from contextlib import suppress
 from typing import Any, NoReturn
 
 import psycopg
 from psycopg.types.json import Jsonb
 
+from common.heartbeat import supervisors_manager, this_host
 from common.redis import readings as redis_readings
 from common.settings import Settings
 from common.system.findings import Finding, reading
-from worker.monitoring import listeners
+from worker.monitoring import auxiliaries, etcd, listeners
 from worker.runtime import database
 from worker.runtime.command import saferoute
 
@@ -31,9 +33,11 @@ def start(values: Settings) -> None:
 
 def _report(values: Settings) -> NoReturn:
     begun, checking = time.monotonic(), threading.Thread()
+    quorums = [etcd.Quorum(values)] if values.patroni_port and not values.own_servers else []
     while True:
         polled_at = time.monotonic()
-        is_check_due = _note(_redis(values), _listeners(values))
+        is_check_due = _note(_redis(values), _listeners(values), *map(_etcd, quorums))
+        _note_auxiliaries(values)
         if is_check_due and polled_at - begun >= _FIRST_CHECK_S and not checking.is_alive():
             checking = threading.Thread(target=_check, name="check", daemon=True)
             checking.start()
@@ -50,6 +54,21 @@ def _redis(values: Settings) -> dict[str, Any]:
 
 def _listeners(values: Settings) -> dict[str, Any]:
     return reading(listeners.PROBE, listeners.read(values), redis_readings.EVERY_S)
+
+
+def _etcd(quorum: etcd.Quorum) -> dict[str, Any]:
+    try:
+        found = quorum.read()
+    except OSError as error:
+        found = [Finding(etcd.PROBE, "warning", f"cannot be checked: {type(error).__name__}")]
+    return reading(etcd.PROBE, found, redis_readings.EVERY_S)
+
+
+def _note_auxiliaries(values: Settings) -> None:
+    if runs := auxiliaries.read():
+        with suppress(psycopg.Error):
+            manager = supervisors_manager(values)
+            database.call("note_auxiliary_programs", this_host(values), manager, Jsonb(runs))
 
 
 def _check() -> None:

@@ -28,7 +28,7 @@ def note_turn() -> None:
 
 
 def note_stop(**_: object) -> None:
-    """Have the database told that this program is being stopped on purpose."""
+    """Have the database told that this program is being stopped."""
     if not _stopping.is_set():  # A second signal must not wait for the lock that the first holds.
         _stopping.set()
 
@@ -55,7 +55,7 @@ def _beat(program: Program) -> None:
 
 def _send(program: Program, *, is_stopped: bool) -> float:
     try:
-        return float(database.call("note_heartbeat", *program, is_stopped))
+        return float(database.call("note_heartbeat", *program.heartbeat(is_stopped)))
     except Exception as error:  # No failure may end the heartbeats.
         log_failure(error)
         return RETRY_S

@@ -1,16 +1,12 @@
-"""Checks of the running platform: its database, its programs and its senders."""
-
-from concurrent.futures import ThreadPoolExecutor
+"""Checks of the running platform: its database, its senders and its availability."""
 
 from common.providers.senders import senders
 from common.settings import Settings
 from ops.database.backups import unrepaired
 from ops.database.schema import drift, installed, sources
-from ops.deployment import cluster_state
 from ops.deployment.checklist.context import FOR_GOING_LIVE, Verdicts, connect, own_profile
 from ops.deployment.ha import replicas as members
 from ops.deployment.local import redis_nodes, service
-from ops.servers.processes import answers
 
 # A restore resets its settings for the recovery, which have no effect on a primary.
 _PENDING_RESTART = """
@@ -103,48 +99,8 @@ def failover(values: Settings) -> Verdicts:
             manual = "docs/explanations/faults.md#why-acknowledged-writes-survive"
             yield "warning", f"maximum_lag_on_failover is so low that {harm}: see {manual}"
     else:
-        yield "problem", "Patroni is silent or has no leader: see `saferoute replicas status`"
-
-
-def hosts(_: Settings) -> Verdicts:
-    """Check that the processes on all hosts of a cluster are ready."""
-    found = cluster_state.readiness()
-    down: dict[str | None, list[str]] = {}
-    for member, is_ready in found:
-        if not is_ready:
-            down.setdefault(member.host, []).append(member.program)
-    remedy = "Start them, or remove a lost host (docs/how-to/scale-out.md)"
-    for host, programs in down.items():
-        yield "problem", f"these programs on {host} are down: {', '.join(programs)}. {remedy}"
-    if found and not down:
-        yield "ok", f"all {len(found)} processes are ready"
-
-
-def processes(_: Settings) -> Verdicts:
-    """Check that the programs of a local installation run and are ready."""
-    profile = own_profile()
-    if profile is None:
-        return
-    supervisor = profile.supervisor
-    running = [each.name for each in supervisor.processes() if each.pid] if supervisor.runs else []
-    if down := [name for name in profile.programs if name not in running]:
-        names = ", ".join(down) if running else "everything"
-        yield (
-            "problem",
-            (
-                f"these programs are down: {names}. See `saferoute stack logs`, and run "
-                "`saferoute stack up`"
-            ),
-        )
-    urls = {
-        each.name: each.ready_url
-        for each in profile.processes
-        if each.name in running and each.ready_url
-    }
-    with ThreadPoolExecutor() as pool:
-        is_ready = dict(zip(urls, pool.map(answers, urls.values()), strict=True))
-    if stuck := [name for name in urls if not is_ready[name]]:
-        yield "problem", f"running, but not ready: {', '.join(stuck)}. See `saferoute stack logs`"
+        text = "Patroni is silent or has no leader, as it is while etcd lacks its quorum"
+        yield "problem", f"{text}: see `saferoute replicas status`"
 
 
 def availability(_: Settings) -> Verdicts:

@@ -43,10 +43,6 @@ _SLOW = {
 PostgreSQL, or count against a provider's quota.
 """
 _EVERY_S = dict.fromkeys(_SLOW, 3600) | {redis_readings.PROBE: redis_readings.EVERY_S}
-_MOMENTARY = {"processes", "hosts", "route engine"}
-"""These look at processes, as `saferoute status` does without a database. They are not reported,
-because a roll would leave them red. The database knows the programs by their heartbeats.
-"""
 _AGAIN_S = 20
 _FAILED = "cannot be checked"
 _OLD_SCHEMA = "not checked, because the schema is old: run `saferoute migrate`"
@@ -67,24 +63,19 @@ def findings(skipped: Collection[str] = ()) -> list[Finding]:
     except psycopg.Error as error:
         missing = [Finding("database", "problem", verdict_failure(error))]
         return list(dict.fromkeys([*map(verdict.unjudged, own), *missing]))
-    apart = [
-        verdict.unjudged(each)
-        for probe, found in results.items()
-        for each in found
-        if probe in _MOMENTARY or _is_advice(each)
-    ]
+    advice = [verdict.unjudged(each) for each in own if _is_advice(each)]
     steps = {(each.subject, each.text) for each in own if _is_step(each)}
     judged = [
         replace(each, is_for_going_live=(each.subject, each.text) in steps)
         for each in map(verdict.as_finding, rows)
     ]
-    return sorted(judged + apart, key=lambda each: get_args(Level).index(each.level))
+    return sorted(judged + advice, key=lambda each: get_args(Level).index(each.level))
 
 
 def take_readings() -> None:
     """Run the probes that are due, and report their readings. Raises psycopg.Error."""
     with one_session():
-        due = _probes_but(verdict.fresh_probes() | _MOMENTARY | {redis_readings.PROBE})
+        due = _probes_but(verdict.fresh_probes() | {redis_readings.PROBE})
         results = run(due, settings())
         # One lost packet or a restart must not wake the operator, so a failure has to repeat.
         again = {
@@ -121,7 +112,6 @@ def _readings(results: Mapping[str, Iterable[Result]]) -> list[dict[str, Any]]:
     return [
         reading(probe, (each for each in found if not _is_advice(each)), _EVERY_S.get(probe))
         for probe, found in results.items()
-        if probe not in _MOMENTARY
     ]
 
 
@@ -152,13 +142,16 @@ def _probes_but(skipped: Collection[str]) -> dict[str, Check]:
             }
         ),
         "pg_dump": checks.pg_dump,
-        "route engine": lambda _: checks.route_engine(),
+        "route engine": _route_engine,
         "server log": checks.server_log,
-        **_of_subjects({"failover": operation.failover}),
-        **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
-        "processes": partial(_labelled, "availability", operation.processes),
+        **_of_subjects({"failover": operation.failover, "availability": operation.availability}),
     }
     return {name: probe for name, probe in every.items() if name not in skipped}
+
+
+def _route_engine(_: Settings) -> list[Finding]:
+    """Report a slow processor as advice, because it would be a concern for as long as it stays."""
+    return [replace(each, is_for_going_live=each.level != "ok") for each in checks.route_engine()]
 
 
 def run(

@@ -16,7 +16,7 @@ from pydantic import (
     model_validator,
 )
 
-from common.settings import Settings
+from common.settings import Settings, addresses
 from common.system import edited_files
 from common.system.paths import FILES
 from ops.servers.counts import Budget, Counts, fitting
@@ -33,7 +33,7 @@ OwnSettings = dict[
     Annotated[str, Field(pattern=r'^[^"\\\n]*$', coerce_numbers_to_str=True)],
 ]
 
-ETCD_PORT, ETCD_PEER_PORT = 2379, 2380
+ETCD_PORT, ETCD_PEER_PORT = addresses.ETCD_PORT, 2380
 PATRONI_PORT, ANALYSTS_PATRONI_PORT = 8008, 8009
 POSTGRES_PORT, REPLICAS_PORT, ANALYSTS_PORT = 15432, 15433, 15434
 """HAProxy on the gateways listens on all three ports. On the hosts, PostgreSQL listens on
@@ -152,10 +152,10 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
         if len(self.gateways) != 2:
             raise ValueError("gateways: list two, so that one can take over if the other fails")
         names = [host.name for host in self.everyone]
-        addresses = [self.public, *(host.address for host in self.everyone)]
-        if len(set(names)) < len(names) or len(set(addresses)) < len(addresses):
+        taken = [self.public, *(host.address for host in self.everyone)]
+        if len(set(names)) < len(names) or len(set(taken)) < len(taken):
             raise ValueError("a name or an address is given twice: give each host its own")
-        strangers = [str(address) for address in addresses if address not in self.network]
+        strangers = [str(address) for address in taken if address not in self.network]
         if strangers:
             raise ValueError(
                 f"{', '.join(strangers)}: not in the network {self.network}. Correct the address "

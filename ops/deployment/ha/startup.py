@@ -4,6 +4,7 @@ import contextlib
 import fcntl
 import json
 import shutil
+import socket
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -20,7 +21,7 @@ from ops.database.schema import installation, sources
 from ops.deployment.ha import checks, files, identities, inventory, namespaces, place, secrets
 from ops.deployment.ha.cluster import ALARM_CALLS, CLONE, STARTED, Cluster, is_whole, members, use
 from ops.deployment.ha.members import of_cluster
-from ops.servers import alarm_calls, connections, redis_cluster
+from ops.servers import alarm_calls, connections, heartbeats, redis_cluster
 from ops.servers.ports import listens
 from ops.servers.postgres import make_parent
 from ops.servers.processes import answers
@@ -56,6 +57,8 @@ def up(cluster: Cluster) -> None:
             for host in (*wanted.serving, *(set(wanted.gateways) - set(running))):
                 cluster.start(host)
         finish(cluster)
+        for host in wanted.serving:
+            _expect(cluster, host, [each.name for each in cluster.programs(host)])
         if wanted.budget.pool(inventory.POOL) < before.inventory.budget.pool(inventory.POOL):
             _shrink_pools(cluster, running)
         for host in wanted.gateways:
@@ -76,8 +79,15 @@ def _remove_hosts(before: Cluster, wanted: inventory.Inventory) -> None:
             if before.supervisor(host).runs:
                 before.supervisor(host).stop()
             before.kill(host)
+            _expect(before, host, [])
             namespaces.remove_host(before.inventory, host)
             shutil.rmtree(before.place(host).root, ignore_errors=True)
+
+
+def _expect(cluster: Cluster, host: inventory.Host, programs: list[str]) -> None:
+    """Tell the database which programs a simulated host should have."""
+    use(cluster)
+    heartbeats.expect(programs, f"{socket.gethostname()}/{host.address}")
 
 
 def _shrink_pools(cluster: Cluster, hosts: list[inventory.Host]) -> None:

@@ -262,7 +262,8 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
     for process in profile.processes:
         if process.name not in running:
             supervisor.start_process(process.name)
-    silent = heartbeats.silent_among(profile.programs) if profile.nodes else set()
+    heartbeats.expect(profile.programs)
+    silent = heartbeats.silent() if profile.nodes else set()
     titles = {"routing": "Route engine", "api": "API and live gateways", "worker": "Workers"}
     for package, title in titles.items():
         wanted, mark = profile.code_digest(package), f"{package}-code"

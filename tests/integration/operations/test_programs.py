@@ -1,5 +1,6 @@
 """Real programs send heartbeats, and the database names those that fall silent."""
 
+import re
 import signal
 import time
 from collections.abc import Iterator
@@ -56,7 +57,7 @@ def states(db: psycopg.Connection) -> list[str]:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_frozen_program_is_named_and_a_stopped_one_is_not(
+def test_a_frozen_program_is_named_and_so_is_one_that_stays_stopped(
     kind: str, workers: Workers, primary: Primary
 ) -> None:
     db = workers.db
@@ -74,7 +75,10 @@ def test_a_frozen_program_is_named_and_a_stopped_one_is_not(
         process.terminate()
         process.wait()
     assert states(db) == ["stopped"]
-    assert not db.execute(CONCERNS).fetchall()
+    assert not db.execute(CONCERNS).fetchall(), "it may be restarting"
+    db.execute("update ops.thresholds set amount = 0 where name = 'program_absent_red_s'")
+    [(says,)] = db.execute(CONCERNS)
+    assert re.match("The program tested on .* has been stopped", says)
 
 
 def test_a_worker_whose_main_loop_is_stuck_is_silent(workers: Workers, primary: Primary) -> None:

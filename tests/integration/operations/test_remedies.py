@@ -62,7 +62,7 @@ def test_a_forgotten_lock_is_named_and_nothing_else_is_green(operator):
         assert (state, {each[0] for each in others}) == ("red", {"unknown"})
         assert "core.alerts" in says
         operator.db.execute(re.findall("`(.*?)`", remedy)[-1])
-        assert operator.sees("workers")[0] == "green"
+        assert operator.sees("locks")[0] == "green"
         careless.close()
 
 

@@ -6,7 +6,6 @@ Each installation has its own signing key, so the output of `keys list` shows wh
 import json
 import os
 import pty
-import re
 import shutil
 import subprocess
 from collections.abc import Iterator
@@ -22,8 +21,7 @@ from common.settings import settings
 from common.system.paths import REPOSITORY
 from ops.cli.subcommands import OWN, READS
 from ops.command import app, main
-from ops.deployment import target
-from ops.deployment.checklist import operation
+from ops.deployment import cluster_state, target
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory
 from ops.servers import supervision
@@ -289,7 +287,7 @@ def test_every_command_with_special_platform_selection_exists() -> None:
             found = found.commands[word]
 
 
-def test_check_and_status_name_a_host_that_has_lost_power(machine: Machine) -> None:
+def test_status_names_a_host_that_has_lost_power(machine: Machine) -> None:
     machine.has("cluster")
     simulated = clusters.simulated()
     host = simulated.inventory.hosts[1]
@@ -301,9 +299,8 @@ def test_check_and_status_name_a_host_that_has_lost_power(machine: Machine) -> N
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SAFEROUTE_ENV_FILE", str(simulated.settings_file))
         settings.cache_clear()
-        [(level, text)] = operation.hosts(settings())
-    assert level == "problem"
-    assert re.match(r"these programs on b are down: .*sos.*worker-alarm", text)
+        down = {member.name for member, is_ready in cluster_state.readiness() if not is_ready}
+    assert {"sos on b", "worker-alarm-1 on b"} <= down
     assert machine.run("ha", "status").returncode == 1
 
 

@@ -25,7 +25,7 @@ begin
             'Messages about alerts are late: %s, the first by %s.',
             count(*), core.format_duration(clock_timestamp() - min(d.next_attempt_at))
         ),
-        'Check that worker-alarm runs, with `saferoute status`.'
+        coalesce(core.lock_advice(), 'Check that worker-alarm runs, with `saferoute status`.')
     from core.sendable_deliveries as d
     where d.next_attempt_at < clock_timestamp() - (select core.threshold_time('delivery_red_s'))
     having count(*) > 0

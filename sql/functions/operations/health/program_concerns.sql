@@ -4,42 +4,63 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return query
-    select
-        'programs', 'red',
-        format(
-            'The program %s on %s has been silent for %s. It is dead, frozen or cut off from the database.',
-            p.name, p.host, core.format_duration(now() - least(p.heard_at, p.counted_from))
-        ),
-        format(
-            '%s If it is gone for good, run `select ops.forget_programs(%L, %L)`.',
-            core.restart_advice(p), p.host, p.name
-        )
-    from ops.programs as judged
-    inner join core.programs as p on judged.host = p.host and judged.name = p.name
-    where judged.state = 'silent';
-
-    -- The API processes take over from the lane, and PostgreSQL from the route engine.
-    return query
-    with last_of_kind as (
-        select distinct on (p.kind) p as program
-        from core.programs as p
-        where p.kind not in ('sos', 'routing')
-        order by p.kind asc, p.is_stopped asc, p.heard_at desc
+    with missing as (
+        select
+            p as program, p.name, p.host, judged.state,
+            core.format_duration(now() - least(p.heard_at, p.counted_from)) as duration,
+            judged.state = 'silent' or core.is_long_absent(p) as is_overdue
+        from ops.programs as judged
+        inner join core.programs as p on judged.host = p.host and judged.name = p.name
+        where judged.state in ('silent', 'stopped', 'starting')
     )
 
     select
         'programs', 'red',
         format(
-            'No program of the kind %s runs. The last one was %s on %s, and has been stopped for %s.',
-            (k.program).kind, (k.program).name, (k.program).host,
-            core.format_duration(now() - least((k.program).heard_at, (k.program).counted_from))
+            case
+                when m.state = 'silent'
+                    then 'The program %s on %s has been silent for %s. It is dead, frozen or cut off from the database.'
+                when (m.program).heard_at is null then 'The program %s on %s has not started for %s.'
+                else 'The program %s on %s has been stopped for %s.'
+            end,
+            m.name, m.host, m.duration
+        ),
+        concat_ws(
+            ' ',
+            -- A worker whose main loop waits for a lock falls silent.
+            case when m.state = 'silent' and (m.program).kind ^@ 'worker' then core.lock_advice() end,
+            core.restart_advice(m.program),
+            format('If it is gone for good, run `select ops.forget_programs(%L, %L)`.', m.host, m.name)
+        )
+    from missing as m
+    where m.is_overdue
+    union all
+    select
+        'programs', 'green',
+        'these programs still have time to start: ' || string_agg(m.name || ' on ' || m.host, ', ' order by m.name),
+        null
+    from missing as m
+    where not m.is_overdue
+    having count(*) > 0;
+
+    -- The API processes take over from the lane, and PostgreSQL from the route engine, so those may be removed.
+    return query
+    with last_of_kind as (
+        select distinct on (p.kind) p as program
+        from core.programs as p
+        where p.kind not in ('sos', 'routing', 'auxiliary')
+        order by p.kind asc, p.is_wanted desc, p.heard_at desc nulls last
+    )
+
+    select
+        'programs', 'red',
+        format(
+            'No program of the kind %s runs. The last one was %s on %s, and was removed.',
+            (k.program).kind, (k.program).name, (k.program).host
         ),
         core.restart_advice(k.program)
     from last_of_kind as k
-    where
-        (k.program).is_stopped
-        and (k.program).counted_from < now() - core.threshold_time('program_absent_red_s')
-        and not core.awaits_program((k.program).heard_at);
+    where not (k.program).is_wanted and core.is_long_absent(k.program);
 
     return query
     select
@@ -52,4 +73,4 @@ end
 $$;
 
 comment on function core.program_concerns() is
-'Lists the programs that are dead or frozen, and the needed kinds of which none runs any more, for ops.verdict.';
+'Lists the programs that the installation should have but that do not run, for ops.verdict.';

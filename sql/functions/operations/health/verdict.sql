@@ -11,14 +11,30 @@ as $$
 begin
     perform core.require_operator();
     return query
-    with found as (
+    with locks as (select c.* from core.lock_concerns() as c),
+
+    lateness as (
+        select c.* from core.worker_concerns() as c
+        union all
+        select c.* from core.self_test_concerns() as c
+    ),
+
+    found as (
+        select c.* from locks as c
+        union all
+        select c.* from lateness as c where c.state not in ('red', 'yellow') or not exists (select from locks)
+        union all
+        -- Their own texts would blame the workers, and restarting those does not help.
+        select c.concern, min(c.state), 'Work is late, because it waits for a lock.', core.lock_advice()
+        from lateness as c
+        where c.state in ('red', 'yellow') and exists (select from locks)
+        group by c.concern
+        union all
         select c.* from core.alert_concerns() as c
         union all
         select c.* from core.program_concerns() as c
         union all
-        select c.* from core.worker_concerns() as c
-        union all
-        select c.* from core.self_test_concerns() as c
+        select c.* from core.connection_concerns() as c
         union all
         select c.* from core.service_concerns() as c
         union all
@@ -33,6 +49,8 @@ begin
         select c.* from core.vacuum_concerns() as c where not p_only_urgent
         union all
         select c.* from core.collation_concerns() as c where not p_only_urgent
+        union all
+        select c.* from core.extension_concerns() as c where not p_only_urgent
         union all
         select c.* from core.spending_concerns() as c where not p_only_urgent
         union all
@@ -55,7 +73,7 @@ begin
             99, regexp_replace(lower(r.subject), '\W+', '_', 'g'), r.subject,
             upper(left(r.subject, 1)) || substr(r.subject, 2),
             -- Alerts depend on these.
-            r.subject = any('{SMS,calls,e-mail,push,app push,ntfy,Telegram,providers file,public address}'),
+            r.subject = any('{SMS,calls,e-mail,push,app push,ntfy,Telegram,providers file,public address,etcd}'),
             'how-to/troubleshoot', null
         from reported as r
         where r.subject not in (select k.subject from core.concern_kinds as k)
@@ -81,7 +99,7 @@ begin
 
     select
         k.concern, k.subject, k.title, j.state, coalesce(f.says, k.all_is_well, 'No host has reported a reading.'),
-        f.remedy, k.manual, k.is_urgent, f.hosts
+        case when j.state <> 'green' then f.remedy end, k.manual, k.is_urgent, f.hosts
     from kinds as k
     left join findings as f on k.concern = f.concern
     cross join lateral coalesce(f.state, case when k.all_is_well is null then 'unknown' else 'green' end) as j (state)
@@ -93,7 +111,7 @@ exception when lock_not_available then
         k.concern, k.subject, k.title, coalesce(l.state, 'unknown'),
         coalesce(l.says, 'It cannot be judged while a table is locked.'), l.remedy, k.manual, k.is_urgent, null::text[]
     from core.concern_kinds as k
-    left join core.lock_concern() as l on k.concern = 'workers'
+    left join core.lock_concerns(p_is_blocked => true) as l on k.concern = l.concern
     where k.is_urgent or not p_only_urgent
     order by l.state asc nulls last, k.place asc;
 end

@@ -3,19 +3,31 @@ language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_count integer;
+    v_machine constant text := split_part(p_host, '/', 1);
+    v_kinds text[];
 begin
     -- `saferoute stack up` calls this, and must not wait for a standby that is down.
     set local synchronous_commit = local;
-    update core.programs as p set is_stopped = true, counted_from = now()
-    where p.host = p_host and p.name = coalesce(p_name, p.name);
-    get diagnostics v_count = row_count;
-    delete from core.readings as r where p_name is null and r.host = split_part(p_host, '/', 1);
-    return v_count;
+    with forgotten as (
+        update core.programs as p set is_wanted = false, counted_from = now()
+        where p.host = p_host and p.name = coalesce(p_name, p.name)
+        returning p.kind
+    )
+
+    select coalesce(array_agg(f.kind), '{}') into v_kinds from forgotten as f;
+
+    if p_name is null or 'worker-beat' = any(v_kinds) then
+        delete from core.readings as r
+        where r.host = v_machine and not exists (
+            select from core.programs as p
+            where p.kind = 'worker-beat' and p.is_wanted and split_part(p.host, '/', 1) = v_machine
+        );
+    end if;
+    return cardinality(v_kinds);
 end
 $$;
 
 comment on function ops.forget_programs(text, text) is
-'Counts the programs of a host in ops.programs, or only the one named p_name, as stopped on purpose. Returns their '
-'number. A program that still runs comes back with its next heartbeat. A whole host loses its readings too.';
-grant execute on function ops.forget_programs(text, text) to operator;
+'Counts the programs of a host in ops.programs, or only the one named p_name, as removed. Returns their number. '
+'A program that still runs comes back with its next heartbeat. A host loses its readings with its scheduler.';
+grant execute on function ops.forget_programs(text, text) to operator, saferoute_tasks;

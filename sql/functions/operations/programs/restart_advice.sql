@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 select case (p_program).manager
     when 'stack' then 'Run `saferoute stack up --no-restart` on that host.'
+    when 'ha' then 'Run `saferoute ha up`, or `saferoute roll` if it is frozen.'
     when 'systemd' then format('Run `systemctl restart saferoute-%s` on that host.', (p_program).name)
     else 'Restart the program, or its container.'
 end

@@ -3,6 +3,7 @@ create view core.concern_kinds as
 select k.*
 from (
     values
+    (0, 'locks', 'locks', 'Locks', true, 'how-to/tune-the-servers', 'none holds up our programs'),
     (
         1, 'undelivered_alerts', 'alerts', 'Alerts that reach nobody', true, 'how-to/look-after-alerts',
         'no message about an alert is late or was given up'
@@ -16,6 +17,7 @@ from (
         4, 'workers', 'workers', 'Workers', true, 'how-to/run-workers',
         'no task, watched walk or alert waits for a worker'
     ),
+    (4, 'connections', 'connections', 'Connections', true, 'how-to/tune-the-servers', 'no limit is used up'),
     (5, 'self_test', 'self-test', 'Self-test of the alarm', true, 'how-to/watch-the-alarm', null),
     (6, 'services', 'services', 'Services outside', true, 'how-to/run-workers', 'no outside service is failing'),
     (7, 'messages', 'messages', 'Messages', false, 'how-to/message-providers', 'none failed in the last hour'),
@@ -33,6 +35,7 @@ from (
         'no old transaction, standby or slot holds it back'
     ),
     (14, 'collations', 'collations', 'Collations', false, 'how-to/tune-the-servers', 'none has changed its version'),
+    (14, 'extensions', 'extensions', 'Extensions', false, 'reference/versions', 'none is older than its library'),
     (15, 'spending', 'spending', 'Spending', false, 'how-to/look-after-spending', 'no budget is nearly spent'),
     (16, 'incidents', 'incidents', 'Reported incidents', false, 'how-to/moderate-reports', 'none has waited long'),
     (

@@ -1,4 +1,4 @@
--- Tests which silences of programs are concerns.
+-- Tests which silences and stops of programs are concerns.
 select plan(19);
 
 -- The test server may have only just started.
@@ -49,17 +49,18 @@ select is(ops.forget_programs('b'), 1, 'an operator forgets a lost host');
 select is((
     select state from ops.programs
     where host = 'b'
-), 'stopped', 'and sees its program as stopped');
+), 'removed', 'and sees its program as removed');
 reset role;
 select is(pg_temp.concerns(), null, 'which ends the concern');
 
-select pg_temp.beat('a', 'api-1', true);
+select ops.forget_programs('a', 'api-1');
 select pg_temp.beat('a', 'sos', true);
+select ops.forget_programs('a', 'sos');
 select pg_temp.wait(1);
 select alike(
     pg_temp.concerns(),
     'No program of the kind api runs. The last one was api-1 on % saferoute-api-1` on that host.',
-    'the last API process must not stay stopped, but the lane may'
+    'the last API process must not be removed, but the lane may'
 );
 select ops.forget_programs(host) from (values ('a'), ('b')) as h (host);
 select is(pg_temp.concerns(), null, 'after a restore has forgotten all programs, they have time to start');
@@ -79,18 +80,17 @@ select is(pg_temp.concerns(), null, 'a clock that is set back is no concern of t
 select pg_temp.wait(20);
 select alike(pg_temp.concerns(), 'The program api-2 on a %', 'and hides no dead program');
 
-select pg_temp.beat('a', 'api-2');
-select pg_temp.beat('container', 'api-2');
+select tasks.note_heartbeat(h.host, 'api-2', 'api', null, false) from (values ('a'), ('container')) as h (host);
 select pg_temp.wait(19);
 select pg_temp.beat('container', 'api-2');
 select is(pg_temp.concerns(), null, 'a new container replaces one that has only just been killed');
 
 update core.programs set heard_at = '2020-01-01', counted_from = '2020-01-01'
-where is_stopped;
+where not is_wanted;
 select pg_temp.beat('a', 'api-3');
 select set_eq(
-    $$select name from ops.programs where state = 'stopped'$$, array['sos'],
-    'a new program deletes the long-stopped ones of its kind'
+    $$select name from ops.programs where state = 'removed'$$, array['sos'],
+    'a new program deletes the long-removed ones of its kind'
 );
 
 update core.programs set heard_at = '2020-01-01', counted_from = '2020-01-01';
