@@ -24,9 +24,14 @@ function isLocated(alert) {
   return typeof alert.lon === "number" && typeof alert.lat === "number";
 }
 
-// Returns whether this alert has ended while another one of the walker is still open.
+// Returns whether another alert of the walker is open, beside which this one no longer matters: it has ended, or is a drill.
 function isOutlived(alert) {
-  return Boolean(alert.ended_at) && alert.other_alarm_open;
+  return (Boolean(alert.ended_at) || alert.drill) && alert.other_alarm_open;
+}
+
+// Returns whether the page may say that there is no real danger.
+function isPractice(alert) {
+  return alert.drill && !alert.other_alarm_open;
 }
 
 // Returns whether the walker may be under duress, in this alert or in another open one.
@@ -56,7 +61,7 @@ function isStale() {
 
 function stateText(alert) {
   if (isOutlived(alert)) {
-    return words.other_alarm_open;
+    return alert.drill ? words.real_alarm_open : words.other_alarm_open;
   }
   if (hasWrittenSince(alert)) {
     return cameAfterEnd(alert, alert.messages) ? words.wrote_since : words.contact_wrote_since;
@@ -84,6 +89,13 @@ function endedByText(alert) {
   return isYou ? words.ended_by_you : fill(text, { who: alert.ended_by_name || words.a_contact, name: alert.from_name });
 }
 
+function bannerKind(alert) {
+  if (alert.drill && alert.other_alarm_open) {
+    return "alarm";
+  }
+  return isUnconfirmed(alert) || (isOver && isStale()) ? "caution" : isOver ? "good" : alert.drill ? "" : "alarm";
+}
+
 function showBanner(alert) {
   var name = { name: alert.from_name };
   var isSos = alert.cause === "sos";
@@ -91,14 +103,15 @@ function showBanner(alert) {
   var raised = clock(alert.raised_at, alert.time_zone);
   // Once the alert has ended, say so in the title, so that a contact who opens the link late does not think that help is still needed.
   var title = fill(isOver ? stateText(alert) : isSos || alert.other_alarm === "sos" ? words.title : words.concern, name);
-  document.title = (alert.drill ? words.drill + " " : "") + title;
-  element("banner").className =
-    "banner " + (isUnconfirmed(alert) || (isOver && isStale()) ? "caution" : isOver ? "good" : alert.drill ? "" : "alarm");
-  put("drill", alert.drill ? words.drill : "");
+  document.title = (isPractice(alert) ? words.drill + " " : "") + title;
+  element("banner").className = "banner " + bannerKind(alert);
+  put("drill", isPractice(alert) ? words.drill : "");
   put("title", title);
   put("duress", isDuress(alert) ? fill(words.duress, name) : "");
   put("cause", isOver ? endedByText(alert) : causeText(alert));
-  if (isOver) {
+  if (alert.drill && alert.other_alarm_open) {
+    put("time", ""); // The drill's time would be taken for that of the real alarm.
+  } else if (isOver) {
     put("time", alert.ended_at ? clock(alert.ended_at, alert.time_zone) + " (" + ago(alert.ended_at) + ")" : "");
   } else if (!isSos && alert.concern_at) {
     put("time", clock(alert.concern_at, alert.time_zone) + " (" + ago(alert.concern_at) + ")");
@@ -234,8 +247,22 @@ function showNextCall(alert) {
   });
 }
 
+// Returns what became of this contact's own answer, or "" if he has given none that still counts.
+function ownAnswer(alert) {
+  if (alert.closed_by_you) {
+    return words.closed_by_you;
+  }
+  if (isNotClosed) {
+    return words.not_closed;
+  }
+  if (alert.acknowledged_by_you) {
+    return words.yours;
+  }
+  return alert.objected_by_you && alert.state === "active" ? words.alerted_again + " " + words.active : "";
+}
+
 function outcome(alert) {
-  var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
+  var own = ownAnswer(alert);
   var news = words.has_news + (alert.state === "active" ? " " + words.active : "");
   var objection = alert.has_objection ? words.objection + " " : "";
   var state = fill(objection + ((!isOver && (hasNews ? news : own)) || stateText(alert)), { name: alert.from_name });
@@ -248,7 +275,7 @@ function outcome(alert) {
 // Returns the server's advice in words. That of a call waits for "I'll help", if the page has a button for it.
 function advice(alert) {
   if (isOutlived(alert)) {
-    return (alert.advice === "do_not_call" ? words.hiding + " " : "") + words.open_other_alarm;
+    return (alert.advice === "do_not_call" ? words.hiding + " " : "") + (alert.drill ? words.open_real_alarm : words.open_other_alarm);
   }
   if (isOver && !isUnconfirmed(alert)) {
     return alert.advice === "do_not_call" ? words.hiding : "";
@@ -261,7 +288,7 @@ function advice(alert) {
 
 function show(alert) {
   var name = { name: alert.from_name };
-  var isInDoubt = isUnconfirmed(alert) && !alert.drill;
+  var isInDoubt = isUnconfirmed(alert) && !isPractice(alert);
   document.body.className = "";
   showBanner(alert);
   showPlace(alert);
@@ -273,7 +300,7 @@ function show(alert) {
   put("next", fill(advice(alert), name));
   link("call", alert.from_phone && alert.advice !== "do_not_call" ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
-  var number = (isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber);
+  var number = (isOver && !isInDoubt) || isPractice(alert) ? null : alert.emergency_number || (!isLocated(alert) && commonNumber);
   showEmergencyNumber(number);
   // The button for this call may be below the first screen.
   link("advised-number", number && alert.advice === "do_not_call" && advice(alert) ? number : "", "tel:" + number);
@@ -344,7 +371,7 @@ function ask(name, isByItself) {
         isConfirming = false; // Another contact may know better.
       }
       known = answer;
-      isOver = ["resolved", "cancelled", "lapsed"].indexOf(answer.state) >= 0;
+      isOver = ["resolved", "cancelled", "lapsed"].indexOf(answer.state) >= 0 || isOutlived(answer);
       if (!isByItself) {
         isConfirming = false;
         isNotClosed = name === "resolve_by_link" && !answer.closed_by_you;

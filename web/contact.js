@@ -1,6 +1,11 @@
 // @ts-check
 var BUTTONS = { invited: ["accept", "decline"], accepted: ["withdraw"], declined: ["accept"], withdrawn: ["accept"] };
 var last = "contact_invitation";
+var lastArguments;
+var shown = /** @type {any} */ (null);
+// Counts the requests, so that a poll which began before an answer is ignored.
+var asks = 0;
+var isWaiting = false;
 
 // Translates the links to the operator's terms and privacy notice. A link is missing if the operator has not set it.
 function namePolicies() {
@@ -17,8 +22,6 @@ function showPoints(name) {
   element("points").hidden = false;
   put("let_ring", words.let_ring + " " + words.how_to_let_ring);
 }
-
-var lastArguments;
 
 // Adds an element with a text to `parent`.
 function append(parent, tag, text) {
@@ -56,36 +59,83 @@ function showMessengers(messengers) {
   put("messengers-read", messengers.length ? words.messengers_read : "");
 }
 
+function showInvitation(invitation) {
+  var isAccepted = invitation.state === "accepted";
+  speak(invitation.language);
+  document.body.className = "";
+  document.title = fill(isAccepted ? words.title_accepted : words.title, { name: invitation.from_name });
+  put("title", document.title);
+  element("banner").className = isAccepted ? "banner good" : "banner";
+  link("connect", isAccepted ? words.connect : "", "contacts#connect=" + token);
+  showPoints(invitation.from_name);
+  put("statement", invitation.statement);
+  namePolicies();
+  put("outcome", invitation.is_asked_again ? words.asked_again : words[invitation.state] || "");
+  put("blocked", invitation.text_start_to ? fill(words.blocked, { number: invitation.text_start_to }) : "");
+  showMessengers(invitation.messengers || []);
+  offer(invitation.is_asked_again ? ["confirm", "withdraw"] : BUTTONS[invitation.state]);
+}
+
+// Hides the invitation, of which nothing is true any more.
+function showGone() {
+  document.body.className = "gone";
+  document.title = texts.en.service;
+  put("title", document.title);
+  element("banner").className = "banner";
+  put("outcome", words.gone);
+  offer([]);
+}
+
+// Shows the server's answer. Returns false if the request has failed instead.
+function take(status, answer) {
+  if (status === 200 && BUTTONS[answer.state]) {
+    shown = answer;
+    showInvitation(answer);
+  } else if (isRefusal(answer)) {
+    shown = null;
+    showGone();
+  } else {
+    return false;
+  }
+  return true;
+}
+
 function ask(name, given) {
   last = name;
   lastArguments = given;
+  asks += 1;
+  askedAt = Date.now();
+  isWaiting = true;
   call(
     name,
     function (status, answer) {
-      if (status === 200 && BUTTONS[answer.state]) {
-        speak(answer.language);
-        var isAccepted = answer.state === "accepted";
-        document.title = fill(isAccepted ? words.title_accepted : words.title, { name: answer.from_name });
-        put("title", document.title);
-        element("banner").className = isAccepted ? "banner good" : "banner";
-        link("connect", isAccepted ? words.connect : "", "contacts#connect=" + token);
-        showPoints(answer.from_name);
-        put("statement", answer.statement);
-        namePolicies();
-        put("outcome", answer.is_asked_again ? words.asked_again : words[answer.state] || "");
-        put("blocked", answer.text_start_to ? fill(words.blocked, { number: answer.text_start_to }) : "");
-        showMessengers(answer.messengers || []);
-        offer(answer.is_asked_again ? ["confirm", "withdraw"] : BUTTONS[answer.state]);
-      } else if (isRefusal(answer)) {
-        put("outcome", words.gone);
-        offer([]);
-      } else {
+      isWaiting = false;
+      if (!take(status, answer)) {
         put("outcome", words.failed);
         offer(["retry"]);
       }
     },
     given
   );
+}
+
+// Follows what happens elsewhere: the walker removes him, he answers by SMS or with his code, or he starts the chat in Telegram.
+function poll() {
+  if (isWaiting) {
+    return;
+  }
+  var number = ++asks;
+  askedAt = Date.now();
+  post("contact_invitation", function (status, answer) {
+    // Drawing an unchanged invitation would clear the selected topic, and the notice that his last answer has failed.
+    if (number === asks && JSON.stringify(answer) !== JSON.stringify(shown)) {
+      take(status, answer);
+    }
+  });
+}
+
+function isAnswered() {
+  return Boolean(shown) && shown.state !== "invited";
 }
 
 element("accept").onclick = element("confirm").onclick = function () {
@@ -100,17 +150,12 @@ element("withdraw").onclick = function () {
 element("retry").onclick = function () {
   ask(last, lastArguments);
 };
-// A contact who comes back from Telegram sees that the chat is connected.
-document.addEventListener("visibilitychange", function () {
-  if (!document.hidden && last === "connect_messenger") {
-    ask("contact_invitation");
-  }
-});
 
 offer([]);
 if (token) {
   put("outcome", "…");
   ask("contact_invitation");
+  keepPolling(poll, isAnswered);
 } else {
   put("outcome", words.incomplete);
 }

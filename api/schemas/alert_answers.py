@@ -114,6 +114,9 @@ COMPONENTS: dict[str, Schema] = {
         has_objection=about(
             FLAG, "Since your last answer, another contact has said that the walker is not safe."
         ),
+        objected_by_you=about(
+            FLAG, "The newest bad news is your word that the walker is not safe."
+        ),
         battery_pct=nullable({"type": "number"}),
         **nullables(_WALK, "walk", "first_walk"),
         concern_at=nullable(TIME),

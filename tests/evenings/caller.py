@@ -116,10 +116,14 @@ class Caller(Answerer):
 
     def corrects_contact(self):
         """Give a contact another address without her code, and call again once Dad accepts."""
+        self.gives_away_contact()
+        self.presses_sos()
+
+    def gives_away_contact(self):
+        """Give her first contact the address of Dad, who accepts."""
         contact = self.rpc("my_contacts")[0]
         self._invite_dad("update_contact", contact_id=contact["contact_id"])
         self.evening.note("withdrew", self.name, who=contact["name"])
-        self.presses_sos()
 
     def adds_contact(self):
         given = {"contact_id": self.evening.new_id(), "name": "Dad", "from_name": self.name}

@@ -100,3 +100,13 @@ def test_words_that_reopen_the_alert_are_quoted_even_if_they_are_a_repeat(family
     family.page(family.mum, "resolve_by_link")
     family.text(family.bea, f"NOT SAFE {SEEN}")
     assert SEEN in read_by("Mum", family.wait(0.2))
+
+
+def test_a_page_confirms_his_own_objection_while_it_is_the_newest_news(family):
+    family.sos()
+    assert not family.page(family.bea, "acknowledge_by_link")["objected_by_you"]
+    assert family.page(family.bea, "resume_by_link")["objected_by_you"]
+    assert not family.page(family.mum)["objected_by_you"]
+    family.page(family.mum, "resolve_by_link", news=2)
+    assert family.page(family.mum, "resume_by_link")["objected_by_you"]
+    assert not family.page(family.bea)["objected_by_you"]

@@ -194,6 +194,8 @@ async def test_two_contacts_can_acknowledge_more_than_once(town: Town, page: Pag
         await expect(page.locator("main > button:visible")).to_have_text(
             [SAFE, NOT_FOUND, "Refresh"]
         )
+    await page.get_by_role("button", name=NOT_FOUND).click()
+    await expect(page.get_by_role("status")).to_contain_text("We are alerting everybody again")
 
 
 @pytest.mark.webgl
@@ -308,6 +310,42 @@ async def test_a_contact_who_blocked_our_sms_is_shown_how_to_unblock_it(
     town.database.execute(query, [number])
     await page.goto(link)
     await expect(page.locator("#blocked")).to_contain_text("text START to +15005550006")
+
+
+async def test_an_open_invitation_follows_the_server(town: Town, page: Page) -> None:
+    walk = town.walk()
+    link, _ = town.invite(walk)
+    await page.clock.install()
+    await page.goto(link)
+    await expect(page.get_by_role("button", name="I agree")).to_be_visible()
+    _answer(town, "accept_contact", link)
+    await page.clock.fast_forward(15_000)
+    await expect(page.get_by_role("status")).to_contain_text("You have agreed.")
+
+    [contact] = town.call("my_contacts", walk)
+    town.call("remove_contact", walk, contact_id=contact["contact_id"])
+    await page.get_by_role("button", name="Withdraw").click()
+    await expect(page.locator("main")).to_have_text(
+        "Safe Route This link is no longer valid. You will get no messages because of it.",
+        use_inner_text=True,
+    )
+
+
+async def test_a_drills_page_gives_way_to_a_real_alarm(town: Town, page: Page) -> None:
+    walk, drill_id = town.walk(), str(uuid.uuid4())
+    link, number = town.invite(walk)
+    _answer(town, "accept_contact", link)
+    town.call("raise_drill", walk, alert_id=drill_id, lon=-77.03, lat=38.9)
+    await page.goto(_link(town, drill_id, number))
+    await expect(page.get_by_text("this is practice")).to_be_visible()
+    town.call("raise_sos", walk, alert_id=walk.journey_id, silent=True, countdown_s=0)
+    await page.get_by_role("button", name="Refresh").click()
+    await expect(page.get_by_role("heading", level=1)).to_contain_text("a real alarm for Zoë")
+    await expect(page.get_by_text("Do NOT call Zoë")).to_be_visible()
+    await expect(page.get_by_text("this is practice")).to_be_hidden()
+    # An answer here would not reach the real alarm, and the drill's place is not hers.
+    await expect(page.get_by_role("button")).to_have_count(0)
+    await expect(page.locator("#place")).to_be_hidden()
 
 
 async def test_a_truncated_link_is_explained(town: Town, page: Page) -> None:

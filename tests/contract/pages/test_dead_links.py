@@ -57,7 +57,7 @@ async def test_an_answer_that_is_refused_once_still_arrives(
     await expect(page.locator("#not_found")).to_be_visible()
 
 
-@pytest.mark.parametrize("name", ["alert", "watch", "check-in"])
+@pytest.mark.parametrize("name", ["alert", "watch", "check-in", "contact"])
 async def test_a_dead_link_shows_nothing_and_is_still_polled(
     town: Town, page: Page, tokens: dict[str, str], name: str
 ) -> None:
@@ -68,7 +68,7 @@ async def test_a_dead_link_shows_nothing_and_is_still_polled(
         await expect(page.locator(shown)).to_be_visible()
         await expect(notice).to_be_hidden()
         await page.route(request, refuse)
-        await page.clock.fast_forward(15_000)
+        await page.clock.fast_forward(35_000)
         await expect(notice).to_be_visible()
         assert await page.locator(shown).is_hidden()
         assert not await page.locator("a[href*='38.9']:visible").count()

@@ -12,11 +12,14 @@ select json_build_object(
     'state', a.state,
     'duress', a.is_duress,
     'silent', a.is_silent,
-    'advice', ops.contact_advice(a, p_contact_id),
+    'advice', coalesce(ops.contact_advice(a, p_contact_id), r.advice),
     'has_new_words', (a.ended_by_role = 'contact' and a.notice_at > a.ended_at) is true,
     'has_objection', a.ended_at is null and exists (
         select from core.alert_recipients as r, core.objections(a.alert_id, r.answered_news) as b
         where r.alert_id = a.alert_id and r.contact_id = p_contact_id and b.contact_id <> p_contact_id
+    ),
+    'objected_by_you', a.ended_at is null and exists (
+        select from core.objections(a.alert_id, a.news - 1) as b where b.contact_id = p_contact_id
     ),
     'drill', a.is_drill,
     'raised_at', core.called_at(a),
@@ -27,8 +30,8 @@ select json_build_object(
     'ended_at', a.ended_at,
     'ended_by', e.who -> 'ended_by',
     'ended_by_name', e.who -> 'ended_by_name',
-    'other_alarm_open', o.kind is not null,
-    'other_alarm', o.kind,
+    'other_alarm_open', coalesce(o.kind, r.kind) is not null,
+    'other_alarm', coalesce(o.kind, r.kind),
     'lon', st_x(n.geom),
     'lat', st_y(n.geom),
     'accuracy_m', n.accuracy_m,
@@ -50,7 +53,7 @@ select json_build_object(
 )
 from core.alerts as a, core.alert_point(a) as n, core.who_ended(a, p_contact_id) as e (who),
     core.local_facts(n.geom, a.time_zone) as f,
-    ops.other_open_alarm(a.alert_id, p_contact_id, null) as o, (
+    ops.other_open_alarm(a.alert_id, p_contact_id, null) as o, ops.alarm_beside_drill(a, p_contact_id) as r, (
     select max(l.from_name) as from_name, max(l.language) as language
     from core.alert_deliveries as l
     where l.alert_id = p_alert_id and l.contact_id = p_contact_id

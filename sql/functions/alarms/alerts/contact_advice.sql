@@ -17,11 +17,7 @@ begin
     loop
         -- Whoever holds her phone can make himself a contact. The advice must not tell him of a hidden alert.
         if v_alert.is_duress and v_alert.alert_id <> p_alert.alert_id then
-            continue when not exists (
-                select from core.alert_recipients as h
-                inner join core.alert_recipients as r using (contact_id, address)
-                where h.alert_id = v_alert.alert_id and r.alert_id = p_alert.alert_id and r.contact_id = p_contact_id
-            );
+            continue when not core.is_same_recipient(p_alert.alert_id, v_alert.alert_id, p_contact_id);
         end if;
         if (v_alert.is_silent or v_alert.is_duress)
             and (v_alert.alert_id <> p_alert.alert_id or core.is_unsettled(p_alert.ended_at, p_alert.provisional_until))
