@@ -32,7 +32,10 @@ begin
     );
     return query execute format(
         'select %s from (select %s, $2 as archive from %s as x where x.%I = $1 %s%s) as t',
-        case when v_geometry is null then 'row_to_json(t)::text' else format('st_asgeojson(t, %L, 9)', v_geometry) end,
+        -- For a row without a position, PostGIS writes the geometry {"type": null}, where RFC 7946 requires null.
+        case when v_geometry is null then 'row_to_json(t)::text' else format(
+            'regexp_replace(st_asgeojson(t, %L, 9), %L, %L)', v_geometry, '^([^}]*"geometry": )\{"type": null\}', '\1null'
+        ) end,
         v_columns, v_source, p_user_column,
         -- Filter out removed walks, which can still be in an archive or be kept for an alert that was cancelled under
         -- duress. Their alerts are still exported.

@@ -1,5 +1,5 @@
 -- A person's export has all their rows, in standard JSON and GeoJSON.
-select plan(7);
+select plan(8);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey('00000000-0000-7000-8000-000000000001', -77.03, 38.9, -77.04, 38.91);
@@ -67,3 +67,8 @@ select results_eq(
     $$values ('journeys', true), ('point_quarantine', false), ('journey_points', true)$$,
     'describe_user_data lists journeys first, and says which tables have a geometry'
 );
+
+insert into core.incident_reports (report_id, user_id, kind, occurred_at, state)
+values (gen_random_uuid(), '00000000-0000-4000-8000-000000000001', 'followed', now(), 'withdrawn');
+select is(e.line::jsonb -> 'geometry', 'null', 'a row without a position has the geometry null')
+from core.export_user_data('core.incident_reports', 'user_id', '00000000-0000-4000-8000-000000000001') as e (line);
