@@ -18,6 +18,11 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
 ) -> None:
     await open_desk(town, page, "authenticated")
     await expect(page.get_by_role("alert")).to_have_text("This token is not an operator's.")
+    token = bearer("web_operator", sub=None)["Authorization"].removeprefix("Bearer ")
+    await page.locator("#token").fill(f"“{token[:40]}…”")
+    await page.locator("#token").press("Enter")
+    await expect(page.get_by_role("alert")).to_have_text("This token is not valid, or too old.")
+    await expect(page.locator("#desk")).to_be_hidden()
     watched = town.one("select count(*) from core.watches where state not in ('planned', 'ended')")
     unwatched = town.one("select ops.activity() -> 'walks' -> 'unwatched'")
     town.walk()

@@ -2,8 +2,12 @@
 // Operators sign in with a token from `saferoute token`. The token is kept in sessionStorage, so only this browser tab has it.
 
 import { rpc } from "../shared/call.js";
+import { SafeRouteError } from "../shared/client.js";
 
 const KEY = "operator";
+// The characters of a bearer token (RFC 6750), and a length that proxies accept. A request with anything else may never reach the API,
+// and its failure would look like an outage.
+const TOKEN = /^[\w.~+/=-]{1,8000}$/;
 
 export const isOperator = () => sessionStorage.getItem(KEY) !== null;
 export const leave = () => sessionStorage.removeItem(KEY);
@@ -15,6 +19,9 @@ export const whyRefused = ({ status }) => (status === 403 ? "This token is not a
 // Other failures let the operator in, because the page must be able to show that the primary is down.
 export async function enter(pasted) {
   const token = pasted.trim().replace(/^Bearer\s+/i, "");
+  if (!TOKEN.test(token)) {
+    throw new SafeRouteError(401, "PGRST301");
+  }
   await asOperator("operator_concerns", {}, token).catch((error) => {
     if (isRefusal(error)) {
       throw error;
