@@ -158,6 +158,7 @@ COMPONENTS: dict[str, Schema] = {
     ),
     "Moderation": record(
         waiting=WHOLE,
+        total=WHOLE,
         manual=_PAGE,
         incidents=list_of(
             record(
@@ -172,6 +173,8 @@ COMPONENTS: dict[str, Schema] = {
                 lat=LAT,
                 doubts=list_of(TEXT),
                 place=WHOLE,
+                place_name=nullable(TEXT),
+                reports_at_place=WHOLE,
                 crimes_nearby=nullable(by_name(WHOLE)),
                 reason=nullable(TEXT),
                 reported_at=TIME,

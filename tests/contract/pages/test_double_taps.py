@@ -379,6 +379,7 @@ async def test_reporting_and_moderating(town: Town, phone: Phone, hand: ShakyHan
         if decision == "Refuse":
             await hand.tap("Reopen", "Waiting (1)", until=".incident")
     await page.goto(f"{phone.url}/report")
+    await hand.tap("Withdraw", "Not now", "Withdraw", until="dialog[open]")
     await hand.tap("Withdraw", until=".tag.withdrawn")
     assert len(town.call("my_incident_reports", phone.walker)) == 1
     assert hand.untapped == {"Waiting (0)"}

@@ -15,6 +15,15 @@ from tests.support.walks import Walk
 
 DECIDE = "select count(*) from ops.decide_incidents(array[%s]::uuid[], %s, %s, 'Kim')"
 DECISION = "select array[state, reason] from core.incident_reports where report_id = %s"
+EARLIER_DECISIONS = """
+insert into core.incident_reports (
+    report_id, user_id, kind, geom, occurred_at, note, state, decided_at
+)
+select
+    gen_random_uuid(), gen_random_uuid(), 'lights_out', st_point(%s, %s, 4326), now(),
+    'Number ' || n, 'accepted', now() - n * interval '1 minute'
+from generate_series(1, 50) as n
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -92,6 +101,9 @@ async def test_her_map_marks_her_own_reports(town: Town, page: Page) -> None:
     await expect(page.locator(".mark-report")).to_be_in_viewport(ratio=1)
     await phone.check("report-marked")
     await page.locator("#reports li", has_text="accepted").get_by_text("Withdraw").click()
+    await expect(page.get_by_role("dialog")).to_contain_text("You cannot undo this.")
+    assert town.one("select count(*) from core.incident_reports where state = 'withdrawn'") == 0
+    await page.get_by_role("dialog").get_by_role("button", name="Withdraw").click()
     await expect(page.locator(".mark-report")).to_have_count(0)
 
 
@@ -110,6 +122,38 @@ async def test_a_stale_list_overrules_no_colleague(town: Town, phone: Phone) -> 
     await phone.button("Refused").click()
     await phone.button("Reopen").click()
     await expect(phone.button("Waiting (1)")).to_be_visible()
+
+
+async def test_a_moderator_reaches_every_report_and_keeps_his_reasons(
+    town: Town, phone: Phone
+) -> None:
+    page, rows = phone.page, phone.page.locator(".incident")
+    town.database.execute(EARLIER_DECISIONS, START)
+    *_, withdrawn = (report(town, Walk(), HOME) for _ in range(3))
+    town.database.execute("update core.incident_reports set note = concat(note, repeat('W', 300))")
+    await open_desk(town, page, "web_operator")
+    await page.goto(f"{phone.url}/report#moderate")
+    place = await rows.first.locator(".soft").first.inner_text()
+    await rows.nth(1).get_by_label("Reason").fill("We have asked the city.")
+    await rows.first.get_by_role("button", name="Accept").click()
+    await expect(rows).to_have_count(2)
+    await expect(rows.first.get_by_label("Reason")).to_have_value("We have asked the city.")
+    note = await rows.first.locator("q").bounding_box()
+    assert note["x"] + note["width"] <= SCREEN["width"]
+
+    town.database.execute("delete from core.incident_reports where report_id = %s", [withdrawn])
+    await rows.last.get_by_role("button", name="Accept").click()
+    await expect(page.get_by_role("alert")).to_contain_text("meanwhile been withdrawn")
+
+    await phone.button("Accepted").click()
+    await expect(page.get_by_text("1 to 50 of 51").first).to_be_visible()
+    await expect(rows.first).to_contain_text(place)
+    await page.get_by_role("button", name="Next").last.click()
+    await expect(rows).to_contain_text(["Number 50"])
+    await phone.button("Reopen").click()
+    await expect(rows).to_have_count(50)
+    await page.get_by_role("link", name="Back to Operate").click()
+    await expect(page.locator("#desk")).to_be_visible()
 
 
 async def test_the_moderators_address_asks_for_a_token(town: Town, phone: Phone) -> None:

@@ -6,7 +6,11 @@ import { byId, inputById, make, say } from "../shared/dom.js";
 import { clock, number, reason } from "../shared/words.js";
 
 const STATES = { waiting: "Waiting", accepted: "Accepted", refused: "Refused" };
-let state = "waiting";
+const PAGE_SIZE = 50;
+/** The part of the list that is shown. */
+let view = { state: "waiting", skip: 0 };
+/** The reasons that are typed but not yet sent, by report. They outlast the rows, which each decision draws again. */
+const drafts = new Map();
 /** @type {(at: {lon: number, lat: number}) => void} */
 let showOnMap;
 
@@ -19,10 +23,13 @@ async function decide(incident, decision, answer, trouble) {
       state: decision,
       reason: answer.value.trim() || null,
     });
+    drafts.delete(incident.report_id);
     await show();
   } catch (error) {
     if (error.code === "SR155") {
       await show(`Your decision was not saved. ${error.details}`);
+    } else if (error.code === "SR163") {
+      await show("Your decision was not saved. The report has meanwhile been withdrawn or deleted.");
     } else if (isRefusal(error)) {
       showFailure(error);
     } else {
@@ -32,22 +39,27 @@ async function decide(incident, decision, answer, trouble) {
 }
 
 function row(incident) {
-  const { kind, meaning, note, city, local_time: at, doubts, crimes_nearby: nearby, lon, lat, place } = incident;
+  const { kind, meaning, note, city, local_time: at, doubts, crimes_nearby: nearby, lon, lat } = incident;
   const answer = make("input", {
     maxlength: 500,
     "aria-label": `Reason, which the person reads (${meaning})`,
     placeholder: "Reason: the person reads it",
+    value: drafts.get(incident.report_id),
+    oninput: () => drafts.set(incident.report_id, answer.value),
   });
   const trouble = make("p", { class: "trouble", role: "alert", hidden: true });
   const press = (label, decision, more = {}) =>
     make("button", { type: "button", onclick: () => decide(incident, decision, answer, trouble), ...more }, label);
   const counts = Object.entries(nearby ?? {}).map(([what, n]) => `${what} ${number(n)}`);
   const crimes = nearby ? counts.join(", ") || "none" : "not known";
+  const place = incident.place_name ?? city ?? "Outside every city";
+  const together = `${number(incident.reports_at_place)} ${incident.state} reports are about this place.`;
   const facts = make(
     "div",
     { class: "who" },
     make("strong", {}, meaning ?? kind),
-    make("span", { class: "soft" }, `${city}, place ${place} · ${clock(at)}`),
+    make("span", { class: "soft" }, `${place} · ${clock(at)}`),
+    incident.reports_at_place > 1 ? make("span", { class: "soft" }, together) : null,
     note ? make("q", {}, note) : null,
     make("span", { class: "soft" }, `Crimes nearby in a year: ${crimes}`),
     doubts.map((doubt) => make("span", { class: "why" }, doubt)),
@@ -64,20 +76,59 @@ function row(incident) {
   return make("li", { class: "incident" }, facts, answer, trouble, buttons);
 }
 
-function drawList({ incidents, waiting, manual: page }) {
-  const tab = (name) => {
-    const onclick = () => {
-      state = name;
-      show();
+/** @param {typeof view} wanted */
+async function turnTo(wanted) {
+  view = wanted;
+  await show();
+}
+
+/** Return the line that says which reports are shown, with the buttons that lead to the others. */
+function pager(shown, total) {
+  const { state, skip } = view;
+  const turn = (label, by) => {
+    const onclick = async () => {
+      await turnTo({ state, skip: Math.max(0, skip + by) });
+      byId("moderate").scrollIntoView();
     };
-    const label = name === "waiting" ? `${STATES[name]} (${number(waiting)})` : STATES[name];
-    return make("button", { type: "button", "aria-pressed": String(name === state), onclick }, label);
+    return make("button", { type: "button", onclick }, label);
   };
+  const order = state === "waiting" ? "the oldest place first" : "the newest decision first";
+  return make(
+    "div",
+    {},
+    make("p", { class: "soft" }, `${number(skip + 1)} to ${number(skip + shown)} of ${number(total)}, ${order}`),
+    make("div", { class: "tabs" }, skip > 0 ? turn("Previous", -PAGE_SIZE) : null, skip + shown < total ? turn("Next", PAGE_SIZE) : null),
+  );
+}
+
+function drawList({ incidents, waiting, total, manual: page }) {
+  const tab = (name) => {
+    const onclick = () => turnTo({ state: name, skip: 0 });
+    const label = name === "waiting" ? `${STATES[name]} (${number(waiting)})` : STATES[name];
+    return make("button", { type: "button", "aria-pressed": String(name === view.state), onclick }, label);
+  };
+  const list = make("ul", { class: "plain rows" }, incidents.map(row));
   byId("incidents").replaceChildren(
     make("p", {}, make("a", { href: manual(page) }, "How to moderate")),
     make("div", { class: "tabs" }, Object.keys(STATES).map(tab)),
-    incidents.length ? make("ul", { class: "plain rows" }, incidents.map(row)) : make("p", { class: "note" }, `Nothing is ${state}.`),
+    ...(total > incidents.length ? [pager(incidents.length, total), list, pager(incidents.length, total)] : [list]),
+    ...(total ? [] : [make("p", { class: "note" }, `Nothing is ${view.state}.`)]),
   );
+}
+
+/** Load and draw the wanted part of the list, or the last part if decisions have emptied it. */
+async function loadList() {
+  const asked = view;
+  const found = await asOperator("incidents_to_moderate", { ...asked, most: PAGE_SIZE });
+  if (asked !== view) {
+    return; // The moderator has turned to another part meanwhile.
+  }
+  if (asked.skip > 0 && !found.incidents.length) {
+    view = { state: asked.state, skip: Math.max(0, found.total - PAGE_SIZE) };
+    await loadList();
+  } else {
+    drawList(found);
+  }
 }
 
 /** Show the list or the request for a token, below this message. @param {string} trouble */
@@ -101,7 +152,7 @@ function showFailure(error) {
 async function show(trouble = "") {
   try {
     if (isOperator()) {
-      drawList(await asOperator("incidents_to_moderate", { state }));
+      await loadList();
     }
     draw(trouble);
   } catch (error) {

@@ -3,6 +3,7 @@
 import { rpc } from "../shared/call.js";
 import { centreOf, currentCity } from "../shared/city.js";
 import { now } from "../shared/clock.js";
+import { showForm } from "../shared/dialog.js";
 import { byId, make, say } from "../shared/dom.js";
 import { begin, onPerson, reason, signedIn } from "../shared/frame.js";
 import { onPersonLeft } from "../state/person.js";
@@ -39,7 +40,13 @@ const showTrouble = (error) => say(byId("trouble"), reason(error));
 
 function row(report) {
   const { report_id, kind, state, reason: answer, occurred_at: at, note } = report;
-  const takeBack = () => rpc("withdraw_incident_report", { report_id }).then(showMine).catch(showTrouble);
+  const action = () => rpc("withdraw_incident_report", { report_id });
+  const takeBack = async () => {
+    const which = make("p", {}, make("strong", {}, t(`kind_${kind}`)), ` · ${clock(at)}`);
+    if (await showForm(t("take_back_title"), [which, make("p", {}, t("take_back_why"))], { label: t("take_back"), action })) {
+      await showMine().catch(showTrouble);
+    }
+  };
   return make("li", {},
     make("div", { class: "who" },
       make("strong", {}, t(`kind_${kind}`)), make("span", { class: "soft" }, clock(at)), make("span", { class: `tag ${state}` }, t(`state_${state}`)),

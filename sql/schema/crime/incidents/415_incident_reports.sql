@@ -104,7 +104,7 @@ on conflict (endpoint) do update set class = excluded.class, is_repeatable = exc
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR150', 400, 'This kind of incident does not exist.', 'Send one of the kinds in the details.'),
 ('SR151', 409, 'This report id belongs to another incident.', 'Make a new UUID for each incident.'),
-('SR152', 422, 'Only incidents of the last 30 days can be reported.', 'Check the date and time of the incident.'),
+('SR152', 422, 'Only incidents of the last 30 days can be reported.', 'Check the date and time, which must not be in the future.'),
 ('SR153', 429, 'You have reached the limit of 10 incidents a day.', 'Report the next one tomorrow.'),
 ('SR154', 404, 'You have no such incident report.', 'Check the report id. my_incident_reports lists yours.'),
 ('SR155', 409, 'Another moderator has decided on this report.', 'Read the report again with incidents_to_moderate.')
