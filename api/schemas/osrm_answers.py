@@ -44,7 +44,7 @@ _STEP = with_more(
         fast_road_m=nullable(METRES),
         unmarked_crossings=nullable(WHOLE),
         geometry=_LINE,
-        maneuver=with_more(_MANEUVER, modifier=TEXT),
+        maneuver=with_more(_MANEUVER, modifier=TEXT, roundabout_side=one_of("left", "right")),
         intersections=list_of(with_more(_INTERSECTION, **{"in": WHOLE, "out": WHOLE})),
     ),
     bannerInstructions=list_of(

@@ -142,6 +142,10 @@ COMPONENTS: dict[str, Schema] = {
                 steps=list_of(
                     record(
                         instruction=TEXT,
+                        turn=one_of(
+                            *("depart", "straight", "left", "right", "slight left", "slight right"),
+                            *("sharp left", "sharp right", "roundabout left", "roundabout right"),
+                        ),
                         is_private=FLAG,
                         street=nullable(TEXT),
                         metres=METRES,

@@ -67,6 +67,9 @@ def test_one_instruction_names_the_side_and_the_street_to_leave_by(
         assert spoken(found)[1:] == [f"At the roundabout, go round to the {words}"]
         assert [step["instruction"] for step in found["steps"]][1:] == spoken(found)[1:]
         assert sum(step["metres"] for step in found["steps"]) == pytest.approx(found["length_m"])
+        side = words.split()[0]
+        assert found["guidance"]["legs"][0]["steps"][1]["maneuver"]["roundabout_side"] == side
+        assert [step["turn"] for step in found["steps"]] == ["depart", f"roundabout {side}"]
 
 
 def test_apps_get_a_turn_at_the_entry_and_the_whole_instruction_as_its_banner(

@@ -6,7 +6,10 @@ import { changeLanguage } from "../shared/words.js";
 import { announcePerson, followPerson } from "../state/person.js";
 import { myAccount } from "./own-account.js";
 import { person } from "./session.js";
-import { signInDialog } from "./sign-in.js";
+import { offerSafetyCheck, signInDialog } from "./sign-in.js";
+
+/** Resolves when the page has the language of the account to which she has last signed in here. */
+export let languageTaken = Promise.resolve();
 
 /** Show the page in the account's language. A reload would interrupt whatever she has signed in for. */
 async function takeLanguage() {
@@ -24,10 +27,15 @@ export async function signedIn(why) {
 
 /** Open the sign-in dialog, and resolve to whether somebody has signed in. @param {string} why */
 export async function askToSignIn(why) {
-  const isDone = await signInDialog(why);
+  const form = await signInDialog(why);
   await followPerson();
-  if (isDone) {
-    takeLanguage();
+  if (form) {
+    // An SOS must not wait for this.
+    languageTaken = takeLanguage();
   }
-  return isDone;
+  // Do not interrupt somebody who signed in for a reason, such as an SOS.
+  if (form === "reset_password" && !why && location.pathname !== "/safety") {
+    languageTaken.then(offerSafetyCheck);
+  }
+  return Boolean(form);
 }

@@ -11,7 +11,11 @@ const EXPORT_POLL_MS = 1500;
 const authorization = async () => ({ Authorization: `Bearer ${await api.auth.token()}` });
 
 /** @param {string} method @param {string} path @param {object} [given] @returns {Promise<any>} */
-export const accountRequest = (method, path, given) => api.auth.request(method, path, given);
+export const accountRequest = (method, path, given) =>
+  // She is signed in and has typed no address, so a failed sign-in can only mean the password.
+  api.auth
+    .request(method, path, given)
+    .catch((error) => Promise.reject(error.code === "SR040" ? new SafeRouteError(401, "password") : error));
 
 /** Return a phone number or e-mail address as the argument that /auth expects. @param {string} text */
 export const addressArgument = (text) => (text.includes("@") ? { email: text } : { phone: text });

@@ -2,13 +2,13 @@
 // The saved places on /settings.
 
 import { PlaceField, whereAmI } from "../plan/places.js";
-import { isHome, savedPlaces } from "../plan/saved-places.js";
+import { isHome, savedPlaces, savePlace } from "../plan/saved-places.js";
 import { rpc } from "../shared/call.js";
 import { centreOf, currentCity } from "../shared/city.js";
 import { SafeRouteError } from "../shared/client.js";
 import { byId, inputById, make } from "../shared/dom.js";
 import { attempt, onSubmit, rowButton } from "../shared/forms.js";
-import { language, t } from "../shared/words.js";
+import { language, onLanguage, t } from "../shared/words.js";
 import { onPersonLeft } from "../state/person.js";
 import { change, onState, refresh, state } from "../state/state.js";
 
@@ -19,15 +19,18 @@ const field = new PlaceField("place", { near: () => near, onplace: () => null })
 function row({ place_id, name, lon, lat }) {
   const address = make("span", { class: "soft" }, `${lat.toFixed(4)}, ${lon.toFixed(4)}`);
   rpc("place_at", { lon, lat, language }, { bearer: null }).then(
-    ({ text }) => address.replaceChildren(text ?? address.textContent),
+    (found) => address.replaceChildren(found.address ? `${found.address}, ${found.city_name}` : found.text),
     () => null, // If the lookup fails, keep showing the coordinates.
   );
   const remove = () => attempt("add-place-trouble", () => change("remove_place", { place_id }).then(proposeName));
   return make("li", {}, make("div", {}, make("strong", {}, name), address), rowButton(t("remove"), name, remove));
 }
 
+const drawRows = () => byId("place-rows").replaceChildren(...savedPlaces().map(row));
+
+/** Propose the name "Home" if she has none. As the field's default, it leaves alone what she has typed. */
 function proposeName() {
-  inputById("place-name").value ||= state.places.some(isHome) ? "" : t("home");
+  inputById("place-name").defaultValue = state.places.some(isHome) ? "" : t("home");
 }
 
 export async function showPlaces() {
@@ -37,7 +40,8 @@ export async function showPlaces() {
   near = city && centreOf(city);
 }
 
-onState(["places"], () => byId("place-rows").replaceChildren(...savedPlaces().map(row)));
+onState(["places"], drawRows);
+onLanguage(drawRows);
 onPersonLeft(() => field.set(null));
 
 byId("place-here").onclick = () =>
@@ -54,10 +58,8 @@ onSubmit("add-place", async () => {
   if (!name || !field.place) {
     throw new SafeRouteError(422, "place");
   }
-  // If a saved place already has this name, reuse its id, so that it is moved instead of duplicated.
-  const same = savedPlaces().find((place) => place.name.toLowerCase() === name.toLowerCase() || (isHome(place) && isHome({ name })));
-  await change("save_place", { place_id: same?.place_id ?? crypto.randomUUID(), name, lon: field.place.lon, lat: field.place.lat });
-  inputById("place-name").value = "";
+  await savePlace(name, field.place);
+  /** @type {HTMLFormElement} */ (byId("add-place")).reset();
   field.set(null);
   proposeName();
 });

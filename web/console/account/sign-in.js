@@ -77,14 +77,14 @@ async function attempt(button, work) {
   button.disabled = false;
 }
 
-async function offerSafetyCheck() {
+export async function offerSafetyCheck() {
   const buttons = [{ label: t("safety_check"), value: "open", isMain: true }, { label: t("not_now") }];
   if (await showDialog(t("reset_done"), make("p", {}, t("reset_remains")), buttons)) {
     location.replace("/safety");
   }
 }
 
-// Resolves to whether somebody has signed in.
+// Resolves to the name of the form by which somebody has signed in, or to "".
 export function signInDialog(why) {
   show("sign_in");
   say(byId("sign-in-why"), why);
@@ -93,11 +93,7 @@ export function signInDialog(why) {
   return new Promise((resolve) => {
     dialog.onclose = () => {
       byId("password").value = byId("code").value = "";
-      resolve(dialog.returnValue === "done");
-      // Do not interrupt somebody who signed in for a reason, such as an SOS.
-      if (dialog.returnValue === "done" && form === "reset_password" && !why && location.pathname !== "/safety") {
-        offerSafetyCheck();
-      }
+      resolve(dialog.returnValue === "done" ? form : "");
     };
   });
 }

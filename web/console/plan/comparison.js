@@ -5,9 +5,9 @@ import { now } from "../shared/clock.js";
 import { byId, make } from "../shared/dom.js";
 import { minutes, t } from "../shared/words.js";
 import { lacksGuidance } from "../walk/maneuvers.js";
-import { cards, facts, fetchGuidance, label, mapLines, steps } from "./walks.js";
+import { cards, facts, fetchGuidance, label, mapLines, steps, warningKinds } from "./walks.js";
 
-/** Routes that were found for a time further from now than this are not started, because the safest way changes with the hour. */
+/** Routes that were found for a time further from now than this are never started, because the safest way changes with the hour. */
 const CURRENT_MS = 600000;
 
 export class Comparison {
@@ -21,22 +21,38 @@ export class Comparison {
   /**
    * @param {any} answer The response of the API function `safe_routes`.
    * @param {object} options
+   * @param {import("../shared/geometry.js").Point} options.start The position from which the routes were requested.
    * @param {string | null} options.departure The time for which the routes were requested, or null for now.
    * @param {number | null} options.aversion The route with this aversion to risk is chosen at first, or else the safest.
    * @param {() => void} options.onchoose
    */
-  constructor(answer, { departure, aversion, onchoose }) {
+  constructor(answer, { start, departure, aversion, onchoose }) {
+    this.start = { lon: start.lon, lat: start.lat };
     this.#answer = answer;
     this.#foundFor = departure ? Date.parse(departure) : now();
     this.#onchoose = onchoose;
     this.#chosen = answer.features.find(({ properties }) => properties.aversions.includes(aversion)) ?? answer.features.at(-1);
-    byId("cards").replaceChildren(...cards(answer.features, (feature) => this.#choose(feature)));
-    this.#draw();
+    this.translate();
+  }
+
+  /** Put the routes into her language. */
+  translate() {
+    byId("cards").replaceChildren(...cards(this.#answer.features, (feature) => this.#choose(feature)));
+    this.draw();
   }
 
   /** The chosen route, as a GeoJSON feature. */
   get chosen() {
     return this.#chosen;
+  }
+
+  get isSafestChosen() {
+    return this.#chosen === this.#answer.features.at(-1);
+  }
+
+  /** The kinds of warnings that are shown for the chosen route. */
+  get warnings() {
+    return warningKinds(this.#chosen.properties, this.#answer);
   }
 
   /** Whether these are the routes for setting out now. */
@@ -69,11 +85,12 @@ export class Comparison {
   /** @param {any} feature */
   #choose(feature) {
     this.#chosen = feature;
-    this.#draw();
+    this.draw();
     this.#onchoose();
   }
 
-  #draw() {
+  /** Show the chosen route's warnings and directions, and fetch its guidance if that is missing. */
+  draw() {
     const { properties } = this.#chosen;
     const card = byId("cards").children[this.#answer.features.indexOf(this.#chosen)];
     /** @type {HTMLInputElement} */ (card.querySelector("input")).checked = true;

@@ -3,8 +3,9 @@
 
 import { scene } from "../map/scene.js";
 import { currentCity, knownCities, refreshLocalFacts } from "../shared/city.js";
-import { byId, make } from "../shared/dom.js";
-import { lastFix } from "../shared/position.js";
+import { byId, make, say } from "../shared/dom.js";
+import { lastFix, whereAmI } from "../shared/position.js";
+import { t } from "../shared/words.js";
 
 /** @typedef {import("../shared/city.js").City} City */
 
@@ -13,6 +14,12 @@ const CITY_ZOOM = 13.5;
 
 /** Whether there is no map of the place where she is. */
 export let isUnmapped = false;
+
+/** Wait for her position and say so, because that can take many seconds indoors. */
+export function locate() {
+  say(byId("plan-locating"), t("locating"));
+  return whereAmI().finally(() => say(byId("plan-locating"), ""));
+}
 
 /** Mark the button of the city that the map shows. @param {City} city */
 function markCity(city) {

@@ -29,6 +29,9 @@ function momentOf(wall, timeZone) {
   return correct(correct(asUtc(wall)));
 }
 
+/** @param {number} day A date at midnight in UTC. */
+const dateOf = (day) => new Date(day).toISOString().split("T")[0];
+
 /** @param {number} day A date at midnight in UTC. @param {"short" | "long"} weekday */
 const dayName = (day, weekday) => new Date(day).toLocaleDateString(language, { timeZone: "UTC", weekday });
 
@@ -36,17 +39,30 @@ export class Departure {
   #onchange;
   /** @type {string | undefined} */
   timeZone;
-  /** The day and the time that she has chosen, or null for now. @type {string | null} */
-  planned = null;
+  /** @type {string | null} */
+  #planned = null;
+  /** Whether the day was moved on only because her time had passed. While she types "23:30", the clock reports "02:30" first. */
+  #isMovedOn = false;
 
   /** @param {() => void} onchange Called when she has chosen another time. */
   constructor(onchange) {
     this.#onchange = onchange;
     const [day, time] = [inputById("when-day"), inputById("when-time")];
     // The clock's value is empty until both of its parts are filled in.
-    day.onchange = time.oninput = () => time.value && this.#choose(`${day.value}T${time.value}`);
+    day.onchange = () => time.value && this.#chooseNext(day.value, time.value);
+    time.oninput = () => time.value && this.#chooseNext(this.#isMovedOn ? this.#today : day.value, time.value);
     time.onblur = () => this.draw();
     byId("to-now").onclick = () => this.#choose(null);
+  }
+
+  /** The day and the time that she has chosen, or null for now. A plan whose time has come is for now. */
+  get planned() {
+    return this.#planned && this.#planned >= wallClock(now(), this.timeZone) ? this.#planned : null;
+  }
+
+  set planned(planned) {
+    this.#planned = planned;
+    this.#isMovedOn = false;
   }
 
   /** The ISO time at which she sets out, or null for now. */
@@ -58,6 +74,10 @@ export class Departure {
   get #hour() {
     const wall = new Date(asUtc(this.#wall));
     return ((wall.getUTCDay() + 6) % DAYS) * 24 + wall.getUTCHours();
+  }
+
+  get #today() {
+    return wallClock(now(), this.timeZone).split("T")[0];
   }
 
   get #wall() {
@@ -72,14 +92,18 @@ export class Departure {
     return this.time !== before;
   }
 
-  /** Take up the time of an earlier plan, unless its day is over. @param {string | null} planned */
-  restore(planned) {
-    this.planned = planned && planned > wallClock(now(), this.timeZone).split("T")[0] ? planned : null;
+  /** Choose a time on a day, or the next such time if that one has passed. @param {string} day @param {string} time */
+  #chooseNext(day, time) {
+    const present = wallClock(now(), this.timeZone);
+    const candidates = [day, this.#today, dateOf(Date.parse(this.#today) + DAY_MS)].map((date) => `${date}T${time}`);
+    const next = candidates.findIndex((wall) => wall >= present);
+    this.#choose(candidates[next], next > 0);
   }
 
   /** @param {string | null} planned */
-  #choose(planned) {
-    this.planned = planned;
+  #choose(planned, isMovedOn = false) {
+    this.#planned = planned;
+    this.#isMovedOn = isMovedOn;
     this.draw();
     this.#onchange();
   }
@@ -87,11 +111,11 @@ export class Departure {
   /** Show the time in its fields and on its button, and let the map show the risk and the closures of that time. */
   draw() {
     const [day, time] = this.#wall.split("T");
-    const today = Date.parse(wallClock(now(), this.timeZone).split("T")[0]);
+    const today = Date.parse(this.#today);
     const days = Array.from({ length: DAYS }, (_, ahead) => {
       const date = today + ahead * DAY_MS;
       const name = ahead < 2 ? t(ahead ? "tomorrow" : "today") : dayName(date, "long");
-      return make("option", { value: new Date(date).toISOString().split("T")[0] }, name);
+      return make("option", { value: dateOf(date) }, name);
     });
     // Replacing the options would close a list that she has open, and setting the clock would interrupt her typing.
     if (byId("when-day").textContent !== days.map((option) => option.textContent).join("")) {

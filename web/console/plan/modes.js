@@ -1,8 +1,8 @@
 // @ts-check
 // The planner's choice between a walk, a ride and a timer, and the fields that the last two share.
 
-import { byId, make } from "../shared/dom.js";
-import { t } from "../shared/words.js";
+import { byId, inputById, make } from "../shared/dom.js";
+import { onLanguage, t } from "../shared/words.js";
 import { minutesField, noteField, USUAL_MINUTES } from "../walk/time-form.js";
 
 /** @typedef {"walk" | "ride" | "timer"} Mode */
@@ -17,13 +17,16 @@ export let mode = "walk";
 /** @type {{time: ReturnType<typeof minutesField>, note: ReturnType<typeof noteField>} | null} */
 let fields = null;
 
+/** @param {number} minutes @param {string} note */
+const newFields = (minutes, note) => ({ time: minutesField(minutes, "plan-minutes"), note: noteField(note) });
+
 /** @param {Mode} chosen */
 export function showMode(chosen) {
   mode = byId("plan").dataset.mode = chosen;
   for (const name of MODES) {
     byId(`mode-${name}`).setAttribute("aria-pressed", String(name === mode));
   }
-  fields = mode === "walk" ? null : (fields ?? { time: minutesField(USUAL_MINUTES, "plan-minutes"), note: noteField("") });
+  fields = mode === "walk" ? null : (fields ?? newFields(USUAL_MINUTES, ""));
   const title = make("h2", {}, t(`${mode}_title`));
   byId("by-time").replaceChildren(...(fields ? [title, ...fields.time.elements, fields.note.label] : []));
 }
@@ -31,4 +34,9 @@ export function showMode(chosen) {
 /** Return the minutes and the note of a ride or a timer, or null for a walk. Throws if the minutes are not valid. */
 export const timeAndNote = () => fields && { minutes: fields.time.read(), note: fields.note.read() };
 
+onLanguage(() => {
+  const [minutes, note] = [inputById("plan-minutes")?.valueAsNumber, fields?.note.read() ?? ""];
+  fields &&= newFields(minutes, note);
+  showMode(mode);
+});
 setInterval(() => fields?.time.draw(), REDRAW_MS);

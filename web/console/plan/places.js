@@ -4,17 +4,18 @@
 import { rpc } from "../shared/call.js";
 import { byId, inputById, make } from "../shared/dom.js";
 import { distance, has, language, reason, t } from "../shared/words.js";
+import { named } from "./place-names.js";
 
 export { whereAmI } from "../shared/position.js";
 
-/** @typedef {{name: string, lon: number, lat: number}} Place */
+/** @typedef {{name: string, lon: number, lat: number, nameKey?: string}} Place */
 
 const PAUSE_MS = 150;
 
 /** Translate the name of a result that has none on the map, and so is called by its kind in English. @param {any} place */
 function translated(place) {
   const isNameless = place.name.toLowerCase() === place.kind.replaceAll("_", " ");
-  return isNameless && has(`nearby_${place.kind}`) ? { ...place, name: t(`nearby_${place.kind}`) } : place;
+  return isNameless && has(`nearby_${place.kind}`) ? named(place, `nearby_${place.kind}`) : place;
 }
 
 /**
@@ -108,11 +109,21 @@ export class PlaceField {
    * @param {{lon: number, lat: number}} position
    */
   async setPoint({ lon, lat }) {
-    const place = { name: t("on_the_map"), lon, lat };
+    /** @type {Place} */
+    const place = named({ lon, lat }, "on_the_map");
     this.set(place);
     const found = await rpc("place_at", { lon, lat, language }, { bearer: null }).catch(() => null);
     if (found && this.place === place) {
+      place.nameKey = undefined;
       place.name = this.#input.value = found.street ?? found.park ?? found.text;
+    }
+  }
+
+  /** Give the place another name, without choosing it anew. @param {Place | null} place */
+  rename(place) {
+    if (place) {
+      this.place = place;
+      this.#input.value = place.name;
     }
   }
 
@@ -169,8 +180,8 @@ export class PlaceField {
 
   /** @param {Place} result */
   #choose(result) {
-    const { name, lon, lat } = result;
-    this.set({ name, lon, lat }, result);
+    const { name, nameKey, lon, lat } = result;
+    this.set({ name, nameKey, lon, lat }, result);
     // On a touch screen, move the focus out of the input to close the on-screen keyboard. It stays on the field for a screen reader.
     const field = this.#input.parentElement;
     if (field && this.hasFocus && matchMedia("(pointer: coarse)").matches) {

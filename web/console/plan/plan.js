@@ -2,34 +2,35 @@
 // The planner on /walk, where the walker chooses a destination, compares the routes, and starts a walk, a ride or a timer.
 
 import { signedIn } from "../account/account.js";
-import { unreachableText } from "../account/unreachable.js";
 import { scene } from "../map/scene.js";
 import { buttonsReportingTo } from "../shared/buttons.js";
 import { centreOf, covers, currentCity } from "../shared/city.js";
 import { buttonById, byId, inputById, say } from "../shared/dom.js";
 import { panels } from "../shared/panels.js";
 import { lastFix, whereAmI } from "../shared/position.js";
-import { preference, setPreference } from "../shared/preferences.js";
-import { clock, reason, t } from "../shared/words.js";
+import { preference } from "../shared/preferences.js";
+import { onLanguage, reason, t } from "../shared/words.js";
 import { onPerson, onPersonLeft } from "../state/person.js";
-import { onState, state } from "../state/state.js";
+import { onState } from "../state/state.js";
 import { askForScreen } from "../walk/screen.js";
 import { mayStart, startWalk } from "../walk/start-walk.js";
-import { askForTime } from "../walk/time-form.js";
+import { askForTime, whenAsked } from "../walk/time-form.js";
 import { tracking } from "../walk/tracking.js";
-import { inMinutes, minutesAllowed } from "../walk/watch-changes.js";
+import { minutesAllowed } from "../walk/watch-changes.js";
 import { chooseWatch } from "../walk/watch-choice.js";
-import { whoIsTold } from "../walk/watch-state.js";
 import { Comparison } from "./comparison.js";
-import { isUnmapped, showCity } from "./coverage.js";
+import { isUnmapped, locate, showCity } from "./coverage.js";
 import { Departure } from "./departure.js";
 import { keepPlan, keptPlan } from "./kept-plan.js";
 import { MODES, mode, showMode, timeAndNote } from "./modes.js";
+import { inHerLanguage, named } from "./place-names.js";
 import { keepFocusUntilClick, PlaceField } from "./places.js";
+import { beginWatch, drawWatch } from "./plan-watch.js";
+import { presentPosition, searchForNow } from "./route-for-now.js";
 import { chooseOptions, drawOptionCount } from "./route-options.js";
 import { drawSavedButtons } from "./saved-buttons.js";
-import { inHerLanguage, isHome, savedPlaces, saveHome } from "./saved-places.js";
-import { findWalks, hasNewWarnings } from "./walks.js";
+import { isHome, savedPlaces, savePlace } from "./saved-places.js";
+import { findWalks } from "./walks.js";
 
 /** A clock's field reports each digit, so the search waits for the next one. */
 const TYPING_PAUSE_MS = 250;
@@ -52,7 +53,7 @@ let ownMinutes = null;
 let timer = 0;
 /** @type {AbortController | null} */
 let request = null;
-/** The starting point of the routes that are shown. @type {import("./places.js").Place | null} */
+/** The starting point of the routes that are shown. @type {import("../shared/geometry.js").Point | null} */
 let origin = null;
 /** @type {import("../shared/city.js").City | undefined} */
 let city;
@@ -107,7 +108,7 @@ async function search(destination, failures = 0) {
     if (found && departure.setTimeZone(found.time_zone)) {
       return search(destination);
     }
-    origin = start && { name: "", lon: start.lon, lat: start.lat };
+    origin = start;
     showWalks(found);
     say(byId("plan-trouble"), start ? "" : t("choose_start"));
   } catch (error) {
@@ -129,15 +130,9 @@ async function search(destination, failures = 0) {
   byId("from-field").hidden &&= Boolean(routes);
 }
 
-/** Wait for her position and say so, because that can take many seconds indoors. */
-function locate() {
-  say(byId("plan-locating"), t("locating"));
-  return whereAmI().finally(() => say(byId("plan-locating"), ""));
-}
-
 /** @param {any} answer The response of `safe_routes`, or null to show no routes. */
 function showWalks(answer) {
-  routes = answer && new Comparison(answer, { departure: departure.time, aversion, onchoose: chooseRoute });
+  routes = answer && origin && new Comparison(answer, { start: origin, departure: departure.time, aversion, onchoose: chooseRoute });
   byId("plan").removeAttribute("aria-busy");
   buttonById("start").disabled = false;
   byId("found").hidden = byId("show-steps").hidden = !routes;
@@ -164,11 +159,12 @@ function chooseRoute() {
 const plannedMinutes = () => ownMinutes ?? minutesAllowed(routes?.chosen);
 
 function drawDeadline() {
-  say(byId("plan-times"), routes ? t("asks_at", { time: clock(inMinutes(plannedMinutes())) }) : "");
+  say(byId("plan-times"), routes ? whenAsked(plannedMinutes(), Boolean(departure.planned)) : "");
 }
 
 function changeDeadline() {
-  return askForTime({ title: t("timer_title"), label: t("done"), minutes: plannedMinutes() }, (minutes) => {
+  const form = { title: t("timer_title"), label: t("done"), minutes: plannedMinutes(), isLater: Boolean(departure.planned) };
+  return askForTime(form, (minutes) => {
     ownMinutes = minutes;
     drawDeadline();
   });
@@ -189,9 +185,9 @@ export function chooseCity(chosenCity) {
   if (!to.place || !covers(city, to.place)) {
     to.set(null);
   }
-  origin = { ...centreOf(city), name: t("city_centre", { city: city.display_name }) };
+  origin = centreOf(city);
   departure.setTimeZone(city.time_zone);
-  from.set(origin);
+  from.set(named({ ...origin, city: city.display_name }, "city_centre"));
   showCity(city);
 }
 
@@ -211,17 +207,6 @@ function drawPlaces() {
   byId("save-home").hidden = !to.place || mode === "timer" || places.some(isHome);
 }
 
-function drawWatch() {
-  const [contacts, watchBy] = [state.contacts, preference("watchBy")];
-  const isAlone = state.person !== null && contacts?.length === 0;
-  say(byId("plan-told"), state.person && contacts ? whoIsTold(contacts) : "");
-  byId("plan-told").className = isAlone ? "urgent" : "";
-  say(byId("plan-unreachable"), unreachableText(state.unreachable));
-  byId("plan-invite").hidden = !isAlone || state.invited.length > 0;
-  byId("arrival-choice").hidden = isAlone;
-  say(byId("plan-watch-by"), state.person && watchBy ? t(`by_${watchBy}_short`) : "");
-}
-
 /** While routes are compared, the styles leave more of a phone's screen to the map. "More" shows the rest. */
 function drawPanel() {
   const isExpanded = !byId("options").hidden;
@@ -230,7 +215,7 @@ function drawPanel() {
   drawDeadline();
 }
 
-const chosenEnd = () => to.place && { name: to.place.name, lon: to.place.lon, lat: to.place.lat };
+const chosenEnd = () => to.place && { name: to.place.name, nameKey: to.place.nameKey, lon: to.place.lon, lat: to.place.lat };
 
 function planForNow() {
   departure.planned = null;
@@ -250,32 +235,36 @@ function leavePlanner() {
   clearPlan();
 }
 
-/** Replace routes of another time with those for now. Resolves to the route to start, unless it has a warning that she has not seen. */
+/** Replace the routes with those for now. Resolves to the route to start, unless it has a warning that she has not seen. */
 async function routeForNow() {
-  const seen = routes?.chosen;
-  if (!to.place || routes?.isCurrent) {
-    return seen;
-  }
-  planForNow();
-  byId("plan").setAttribute("aria-busy", "true");
-  await search(to.place);
-  if (routes && hasNewWarnings(routes.chosen.properties, seen.properties)) {
-    say(byId("plan-trouble"), t("route_for_now"));
+  const [seen, destination] = [routes, to.place];
+  if (!seen || !destination) {
     return undefined;
   }
-  return routes?.isCurrent ? routes.chosen : undefined;
+  const start = from.place ?? (await presentPosition()) ?? seen.start;
+  const found = await searchForNow(start, destination, seen);
+  // She may have changed the plan while she waited.
+  if (routes !== seen || to.place !== destination || buttonById("start").disabled) {
+    return undefined;
+  }
+  if (found) {
+    origin = start;
+    planForNow();
+    showWalks(found);
+  }
+  const isNew = routes.warnings.some((kind) => !seen.warnings.includes(kind));
+  say(byId("plan-trouble"), isNew ? t("route_for_now") : "");
+  return isNew ? undefined : routes.chosen;
 }
 
 async function startOnRoute() {
   askForScreen();
-  const feature = await routeForNow();
-  if (!feature) {
-    return;
-  }
-  const plan = { feature, from: origin, to: chosenEnd(), minutes: ownMinutes };
+  // The questions come before the search, because she may take minutes over them, or decline and keep her plan.
   const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch("start")));
-  if (watchBy) {
-    await startWalk({ ...plan, watchBy, checkInEvery: inputById("check-in-every").value });
+  const feature = watchBy && (await routeForNow());
+  if (watchBy && feature) {
+    const checkInEvery = inputById("check-in-every").value;
+    await startWalk({ feature, from: origin, to: chosenEnd(), minutes: ownMinutes, watchBy, checkInEvery });
     leavePlanner();
   }
 }
@@ -330,13 +319,26 @@ export function pickOnMap(at) {
   }
 }
 
+function translatePlan() {
+  from.rename(inHerLanguage(from.place));
+  to.rename(inHerLanguage(to.place));
+  departure.draw();
+  if (routes) {
+    routes.translate();
+    drawDeadline();
+    drawScene();
+  } else {
+    replan();
+  }
+}
+
 function restorePlan() {
   const kept = keptPlan();
   // On a slow phone, she may have begun to type another destination.
   if (kept?.to && !to.isUnfinished) {
-    departure.restore(kept.planned);
+    departure.planned = kept.planned;
     chooseMode(kept.isRide ? "ride" : "walk");
-    from.set(kept.from);
+    from.set(inHerLanguage(kept.from));
     to.set(inHerLanguage(kept.to));
     ({ aversion } = kept);
   }
@@ -349,8 +351,7 @@ export async function beginPlan() {
   keepFocusUntilClick(byId("plan"));
   byId("from-here").onclick = () => from.set(null);
   byId("clear").onclick = () => to.set(null);
-  inputById("tell-arrival").checked = preference("tellArrival");
-  byId("tell-arrival").onchange = () => setPreference("tellArrival", inputById("tell-arrival").checked);
+  beginWatch(onPress);
   onPress("plan-route-options", async () => (await chooseOptions(near)) && replan());
   onPress("start", start);
   for (const name of MODES) {
@@ -358,21 +359,20 @@ export async function beginPlan() {
   }
   restorePlan();
   onPress("plan-time", changeDeadline);
-  onPress("plan-watch-by", () => chooseWatch("change").then(drawWatch));
   onPress("save-home", async () => {
     const { place } = to;
     if (place && (await signedIn(t("save_why")))) {
-      await saveHome(place);
-      place.name = inputById("to").value = t("home");
+      await savePlace(t("home"), place);
+      to.rename(to.place === place ? named(place, "home") : null);
       drawPlaces();
     }
   });
   onState(["places"], drawPlaces);
-  onState(["contacts", "invited", "unreachable"], drawWatch);
   onPerson(drawOptionCount);
   onPerson(drawPlaces);
-  onPerson(drawWatch);
   onPersonLeft(clearPlan);
+  onLanguage(translatePlan);
+  addEventListener("online", () => routes?.draw());
   city = await currentCity();
   if (city) {
     if (!departure.timeZone && departure.setTimeZone(city.time_zone)) {

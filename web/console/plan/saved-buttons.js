@@ -2,7 +2,6 @@
 // The planner's buttons for the saved places.
 
 import { byId, make } from "../shared/dom.js";
-import { isHome } from "./saved-places.js";
 
 /** @typedef {import("./places.js").Place} Place */
 
@@ -17,7 +16,7 @@ export function drawSavedButtons(places, onchoose) {
   if (JSON.stringify(places) !== shownPlaces) {
     shownPlaces = JSON.stringify(places);
     const button = (/** @type {Place} */ place) =>
-      make("button", { type: "button", class: isHome(place) ? "first" : null, onclick: () => onchoose(place) }, place.name);
+      make("button", { type: "button", class: place.nameKey === "home" ? "first" : null, onclick: () => onchoose(place) }, place.name);
     byId("saved").replaceChildren(...places.map(button));
   }
 }

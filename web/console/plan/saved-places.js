@@ -1,26 +1,31 @@
 // @ts-check
 // The walker's saved places.
 
-import { t, translations } from "../shared/words.js";
+import { t } from "../shared/words.js";
 import { change, refresh, state } from "../state/state.js";
+import { named } from "./place-names.js";
 
-/** @typedef {{place_id: string, name: string, lon: number, lat: number}} SavedPlace */
+/** @typedef {{place_id: string, name: string, lon: number, lat: number, nameKey?: string}} SavedPlace */
 
-/**
- * Return whether a place is the walker's home, which means that it is named "Home" in any of our languages.
- * @param {{name: string}} place
- */
-export const isHome = ({ name }) => translations("home").some((home) => home.toLowerCase() === name.trim().toLowerCase());
+/** Her home is stored under this name, whatever her language is, so that it stays her home when she changes the language. */
+const HOME = "Home";
 
-/** @template {{name: string}} Place @param {Place} place @returns {Place} */
-export const inHerLanguage = (place) => (isHome(place) ? { ...place, name: t("home") } : place);
+/** @param {string} a @param {string} b */
+const isSameName = (a, b) => a.trim().toLowerCase() === b.trim().toLowerCase();
+
+/** Return whether a place is her home. A word for it in a language that she does not use is an ordinary name. @param {{name: string, nameKey?: string}} place */
+export const isHome = ({ name, nameKey }) => nameKey === "home" || isSameName(name, HOME) || isSameName(name, t("home"));
 
 /** Return the saved places, with the walker's home first. @returns {SavedPlace[]} */
-export const savedPlaces = () => state.places.map(inHerLanguage).sort((a, b) => Number(isHome(b)) - Number(isHome(a)));
+export function savedPlaces() {
+  const home = state.places.find(({ name }) => isSameName(name, HOME)) ?? state.places.find(isHome);
+  return home ? [named(home, "home"), ...state.places.filter((place) => place !== home)] : state.places;
+}
 
-/** @param {{lon: number, lat: number}} place */
-export async function saveHome({ lon, lat }) {
+/** Save a place, or move the one that has this name. @param {string} name @param {{lon: number, lat: number}} place */
+export async function savePlace(name, { lon, lat }) {
   await refresh(["my_places"]);
-  const home = state.places.find(isHome);
-  await change("save_place", { place_id: home?.place_id ?? crypto.randomUUID(), name: t("home"), lon, lat });
+  const isForHome = isHome({ name });
+  const same = savedPlaces().find((place) => (isForHome ? isHome(place) : isSameName(place.name, name)));
+  await change("save_place", { place_id: same?.place_id ?? crypto.randomUUID(), name: isForHome ? HOME : name, lon, lat });
 }

@@ -7,8 +7,8 @@ import { make } from "../shared/dom.js";
 import { circle, cut } from "../shared/geometry.js";
 import { preference } from "../shared/preferences.js";
 import { distance, language, list, minutes, month, number, t, units } from "../shared/words.js";
-import { maneuverIcon, maneuvers } from "../walk/maneuvers.js";
-import { avoidedPlaces, optionsVersion, unmetWishes, wishes } from "./wishes.js";
+import { isNamed, maneuverIcon, maneuvers } from "../walk/maneuvers.js";
+import { avoidedPlaces, optionsVersion, unmetWishKeys, wishes, wishSentences } from "./wishes.js";
 
 const DAY_MS = 86400000;
 /** The name by which `safe_routes` knows flights of steps. */
@@ -32,12 +32,10 @@ export async function findWalks(from, to, { departure = null, signal, guided = "
   const answer = await (preference("avoidSteps") && !preference("stepFree") ? avoidingSteps(search) : search());
   for (const { properties } of answer.features) {
     properties.optionsVersion = version;
-    if (!properties.guidance) {
-      // Keep the time, because a later hour may have other routes.
-      properties.search = { from, to, departure: departure ?? new Date(now()).toISOString() };
-    }
-    // These sentences stay with the route, so that she also sees them on the way, and after rerouting.
-    properties.unmetWishes = unmetWishes(properties, answer);
+    // This lets the page fetch the guidance later, or in another language. It has the time, because a later hour may have other routes.
+    properties.search = { from, to, departure: departure ?? new Date(now()).toISOString() };
+    // These stay with the route, so that she also sees them on the way, and after rerouting.
+    properties.unmetWishes = unmetWishKeys(properties, answer);
   }
   return answer;
 }
@@ -143,8 +141,7 @@ function avoidedStreets(walk, shortest) {
     walked += metres;
     const overlaps = shortest.risky_stretches.map(({ from_m, to_m }) => Math.max(0, Math.min(to_m, walked) - Math.max(from_m, begins)));
     const isRisky = overlaps.reduce((sum, overlap) => sum + overlap, 0) > metres / 2;
-    // A way without a name has a description instead, such as "the footpath".
-    return isRisky && !street.startsWith("the ") && !used.has(street);
+    return isRisky && isNamed(street) && !used.has(street);
   });
   return [...new Set(avoided.sort((a, b) => b.metres - a.metres).map(({ street }) => street))].slice(0, 2);
 }
@@ -202,7 +199,7 @@ function warnings(walk) {
   const unknownMetres = walk.length_m * (1 - walk.covered_share);
   const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
   return [
-    ...walk.unmetWishes,
+    ...wishSentences(walk),
     has("forbidden_crossing") && t("has_forbidden"),
     has("fast_road") && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     has("more_crime") && t("more_crime"),
@@ -217,8 +214,11 @@ function warnings(walk) {
   ].filter((sentence) => sentence !== false);
 }
 
-/** Return whether a route has a kind of warning that another one lacks. @param {any} walk @param {any} other */
-export const hasNewWarnings = (walk, other) => walk.cautions.some((/** @type {string} */ caution) => !other.cautions.includes(caution));
+/** Return the kinds of a route's warnings, without their figures. @param {any} walk @param {any} answer @returns {string[]} */
+export function warningKinds(walk, answer) {
+  const ofEnds = ["is_start_distant", "is_end_distant", "start_obstacle", "end_obstacle"].filter((name) => answer[name]);
+  return [...walk.cautions, ...walk.unmetWishes, ...ofEnds];
+}
 
 /**
  * Describe a route in list items. `summary` has its warnings and the advantages that its card leaves unexplained, and is always shown.

@@ -18,22 +18,31 @@ export const optionsVersion = () => Number(recall("optionsVersion")) || 0;
 /** Return whether she has changed the options since a route was found. @param {any} route */
 export const isOutdated = (route) => Boolean(route) && (route.optionsVersion ?? 0) < optionsVersion();
 
-/** Return a sentence for each way in which a route falls short of her options. @param {any} walk @param {any} answer @returns {string[]} */
-export function unmetWishes(walk, { needsSteps = false, start_obstacle, end_obstacle }) {
-  const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
+/** Return a text's key for each way in which a route falls short of her options. @param {any} walk @param {any} answer @returns {string[]} */
+export function unmetWishKeys(walk, { needsSteps = false, start_obstacle, end_obstacle }) {
+  const caution = (/** @type {string} */ name) => walk.cautions.includes(name) && name;
   return [
-    has("inside_keep_away") && t("inside_keep_away", { distance: distance(Math.max(10, walk.keep_away_m)) }),
-    has("approaches_keep_away") && t("approaches_keep_away"),
-    (preference("avoidSteps") || preference("stepFree")) && (needsSteps || has("steps")) && t("has_steps"),
-    start_obstacle === "steps" && t("begins_steps"),
-    end_obstacle === "steps" && t("ends_steps"),
-    end_obstacle === "inaccessible" && t("ends_inaccessible"),
-    end_obstacle === "partly_accessible" && t("ends_partly_accessible"),
-    has("step_free_carriageway") && t("step_free_carriageway"),
-    has("step_free_old_map") && t("step_free_old_map"),
-    has("step_free_unknown") && t("step_free_unknown", { distance: distance(Math.max(10, walk.step_free_unknown_m)) }),
-  ].filter((sentence) => sentence !== false);
+    caution("inside_keep_away"),
+    caution("approaches_keep_away"),
+    (preference("avoidSteps") || preference("stepFree")) && (needsSteps || caution("steps")) && "has_steps",
+    start_obstacle === "steps" && "begins_steps",
+    end_obstacle === "steps" && "ends_steps",
+    end_obstacle === "inaccessible" && "ends_inaccessible",
+    end_obstacle === "partly_accessible" && "ends_partly_accessible",
+    caution("step_free_carriageway"),
+    caution("step_free_old_map"),
+    caution("step_free_unknown"),
+  ].filter((key) => key !== false);
 }
+
+/** Put a route's unmet wishes into words. @param {any} walk @param {string[]} keys */
+export function wishSentences(walk, keys = walk?.unmetWishes ?? []) {
+  const metres = (/** @type {string} */ key) => (key === "inside_keep_away" ? walk.keep_away_m : walk.step_free_unknown_m);
+  return keys.map((key) => t(key, { distance: distance(Math.max(10, metres(key))) }));
+}
+
+/** Return a sentence for each way in which a route falls short of her options. @param {any} walk @param {any} answer */
+export const unmetWishes = (walk, answer) => wishSentences(walk, unmetWishKeys(walk, answer));
 
 /** Return the arguments that every search for a walk needs. A default is undefined, and so is not sent. */
 export function wishes() {

@@ -52,11 +52,12 @@ export function noteFix({ coords, timestamp }) {
 
 /**
  * Ask the browser for the position once. Resolve to null if it refuses, or finds no position within `limit` milliseconds.
+ * The browser may answer with a position that is `maximumAge` milliseconds old.
  * @returns {Promise<Fix | null>}
  */
-export function whereAmI(limit = 10000) {
+export function whereAmI(limit = 10000, maximumAge = 15000) {
   return new Promise((resolve) => {
-    const options = { timeout: limit, maximumAge: 15000, enableHighAccuracy: true };
+    const options = { timeout: limit, maximumAge, enableHighAccuracy: true };
     navigator.geolocation?.getCurrentPosition?.(
       (position) => resolve(noteFix(position)),
       () => resolve(null),

@@ -20,6 +20,8 @@ const localeOf = (name) => wanted.find((tag) => tag.startsWith(name)) ?? name;
 export let language = [preference("language"), ...wanted.map((name) => name.slice(0, 2))].find((name) => name && texts[name]) ?? "en";
 let locale = localeOf(language);
 let words = texts[language];
+/** @type {(() => unknown)[]} */
+const languageListeners = [];
 
 export const units = () => preference("units") ?? (/-(US|LR|MM)\b/.test(navigator.language) ? "imperial" : "metric");
 
@@ -29,8 +31,8 @@ export const t = (key, values = {}) => (words[key] ?? key).replace(/\{(\w+)\}/g,
 /** @param {string} key */
 export const has = (key) => key in words;
 
-/** Return a text's translations into all languages. @param {string} key */
-export const translations = (key) => Object.values(texts).map((all) => all[key]);
+/** Call `listener` when the open page has changed its language, so that it words again what it has drawn. @param {() => unknown} listener */
+export const onLanguage = (listener) => languageListeners.push(listener);
 
 /** Translate the page, which is served in English. Its elements name their text keys in data attributes. */
 export function translate() {
@@ -55,6 +57,9 @@ export function changeLanguage(name) {
   }
   [language, locale, words] = [name, localeOf(name), texts[name]];
   translate();
+  for (const listener of languageListeners) {
+    listener();
+  }
   return true;
 }
 
@@ -78,7 +83,17 @@ export function reason(error) {
   if (has(`error_${error.code}`)) {
     return t(`error_${error.code}`, { details: error.details, longest_walk: distance(LONGEST_WALK_M) });
   }
-  return error.status === 401 ? t("signed_out") : [error.message, error.hint].filter(Boolean).join(" ");
+  if (error.status === 401) {
+    return t("signed_out");
+  }
+  // The server's own words say more, but are in English.
+  return language === "en" ? [error.message, error.hint].filter(Boolean).join(" ") : generalReason(error);
+}
+
+/** Explain an error that has no text of its own. Its code lets the operator look it up. @param {{status: number, code: string}} error */
+function generalReason({ status, code }) {
+  const key = status >= 500 ? "server_busy" : ({ 400: "not_valid", 422: "not_valid", 429: "error_SR070" }[status] ?? "failed");
+  return code ? `${t(key)} (${code})` : t(key);
 }
 
 /** Format a number for the reader's locale. A missing value is shown as a dash, never as 0. @param {number | null | undefined} value */

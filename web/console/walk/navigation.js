@@ -6,7 +6,7 @@ import { signedIn } from "../account/account.js";
 import { scene } from "../map/scene.js";
 import { chooseOptions } from "../plan/route-options.js";
 import { fetchGuidance, findWalks, mapLines, steps } from "../plan/walks.js";
-import { isOutdated, optionsVersion, PACES } from "../plan/wishes.js";
+import { isOutdated, optionsVersion, PACES, wishSentences } from "../plan/wishes.js";
 import { buttonsReportingTo } from "../shared/buttons.js";
 import { covers, knownCities } from "../shared/city.js";
 import { byId, inputById, say } from "../shared/dom.js";
@@ -77,10 +77,8 @@ async function announce(text) {
 
 /** @param {string} text */
 function speak(text) {
-  // Plain steps are in English, which a voice of another language cannot read.
-  const isForeign = !shownNotice && language !== "en" && lacksGuidance(tracking.walk?.route);
   // Stay silent after any SOS, because the walker may be hiding.
-  if (preference("speech") && !isForeign && !byId("sos").dataset.state && !isSilenced() && "speechSynthesis" in window) {
+  if (preference("speech") && !byId("sos").dataset.state && !isSilenced() && "speechSynthesis" in window) {
     speechSynthesis.cancel();
     speechSynthesis.speak(Object.assign(new SpeechSynthesisUtterance(text), { lang: language }));
   }
@@ -205,7 +203,7 @@ function draw() {
     if (!route && !byId("way-directions").hidden) {
       openPanel("");
     }
-    say(byId("way-notices"), [...(route?.unmetWishes ?? []), ...(lacksGuidance(route) ? [t("brief_directions")] : [])].join(" "));
+    say(byId("way-notices"), [...wishSentences(route), ...(lacksGuidance(route) ? [t("brief_directions")] : [])].join(" "));
     addGuidance();
     scene.draw(mapLines(line, route), null, walk.to);
   }

@@ -1,7 +1,7 @@
 // @ts-check
 // Starting a watched walk, a ride or a timer, and the questions that come before it.
 
-import { signedIn } from "../account/account.js";
+import { languageTaken, signedIn } from "../account/account.js";
 import { askForFirstContact } from "../account/first-contact.js";
 import { person } from "../account/session.js";
 import { wishes } from "../plan/wishes.js";
@@ -36,7 +36,11 @@ async function endEarlierWalks() {
 
 /** Ask what must be settled before a start, and resolve to whether she can go on. A returning walker is asked nothing. */
 export async function mayStart() {
-  if (!(await signedIn(t("start_why"))) || !(await endEarlierWalks())) {
+  if (!(await signedIn(t("start_why")))) {
+    return false;
+  }
+  await languageTaken;
+  if (!(await endEarlierWalks())) {
     return false;
   }
   await askForFirstContact();

@@ -4,7 +4,7 @@
 import { SafeRouteError } from "../shared/client.js";
 import { showForm } from "../shared/dialog.js";
 import { make, say } from "../shared/dom.js";
-import { clock, t } from "../shared/words.js";
+import { clock, minutes as duration, t } from "../shared/words.js";
 import { inMinutes, MOST_MINUTES } from "./watch-changes.js";
 
 export const USUAL_MINUTES = 20;
@@ -17,12 +17,16 @@ export function noteField(note) {
   return { label: make("label", {}, make("span", {}, t("note_label")), input), read: () => input.value.trim() };
 }
 
-/** @param {number} minutes @param {string} id */
-export function minutesField(minutes, id) {
+/** Say when she is checked on. A plan for later has no time of day yet. @param {number} minutes @param {boolean} isLater */
+export const whenAsked = (minutes, isLater) =>
+  isLater ? t("asks_after", { duration: duration(minutes * 60) }) : t("asks_at", { time: clock(inMinutes(minutes)) });
+
+/** @param {number} minutes @param {string} id @param {boolean} isLater Whether the minutes count from a later start. */
+export function minutesField(minutes, id, isLater = false) {
   const input = make("input", { id, type: "number", inputmode: "numeric", min: 1, max: MOST_MINUTES, value: minutes });
   const due = make("p", { class: "due", role: "status" });
   const isValid = () => input.valueAsNumber >= 1 && input.valueAsNumber <= MOST_MINUTES;
-  const draw = () => say(due, isValid() ? t("asks_at", { time: clock(inMinutes(input.valueAsNumber)) }) : "");
+  const draw = () => say(due, isValid() ? whenAsked(input.valueAsNumber, isLater) : "");
   /** @param {string} key @param {string} sign @param {number} change */
   const stepButton = (key, sign, change) => {
     const onclick = () => {
@@ -47,16 +51,17 @@ export function minutesField(minutes, id) {
     input,
     stepButton("time_later", "+", STEP_MINUTES),
   );
-  return { elements: [make("label", { for: id }, make("span", {}, t("time_minutes"))), stepper, due], read, draw };
+  const label = make("label", { for: id }, make("span", {}, t(isLater ? "time_minutes_later" : "time_minutes")));
+  return { elements: [label, stepper, due], read, draw };
 }
 
 /**
  * Ask in how many minutes she is to be checked on, and pass the answer to `action`. Resolves to whether that succeeded.
- * @param {{title: string, why?: string, label: string, minutes: number, note?: string}} form It has a field for a note if `note` is given.
+ * @param {{title: string, why?: string, label: string, minutes: number, note?: string, isLater?: boolean}} form With `note`, it has a field for one.
  * @param {(minutes: number, note: string) => unknown} action
  */
-export async function askForTime({ title, why, label, minutes, note }, action) {
-  const [time, text] = [minutesField(Math.ceil(minutes), "minutes"), note === undefined ? null : noteField(note)];
+export async function askForTime({ title, why, label, minutes, note, isLater }, action) {
+  const [time, text] = [minutesField(Math.ceil(minutes), "minutes", isLater), note === undefined ? null : noteField(note)];
   const content = [why ? make("p", { class: "soft" }, why) : null, ...time.elements, text?.label];
   const submit = async () => {
     await action(time.read(), text?.read() ?? "");

@@ -3,6 +3,7 @@
 
 import { scene } from "../map/scene.js";
 import { drawCoverage, isUnmapped, showCity } from "../plan/coverage.js";
+import { named } from "../plan/place-names.js";
 import { beginPlan, chooseCity, chooseMode, pickOnMap, planTrip, resumePlan } from "../plan/plan.js";
 import { rpc } from "../shared/call.js";
 import { currentCity } from "../shared/city.js";
@@ -39,7 +40,8 @@ async function followLink() {
     history.replaceState(null, "", "/walk");
     planTrip({ lon: trip[0], lat: trip[1] }, { lon: trip[2], lat: trip[3] });
   } else if (end) {
-    const place = { lon: Number(end[1]), lat: Number(end[2]), name: fields.get("name") ?? t("on_the_map") };
+    const [at, name] = [{ lon: Number(end[1]), lat: Number(end[2]) }, fields.get("name")];
+    const place = name ? { ...at, name } : named(at, "on_the_map");
     history.replaceState(null, "", "/walk");
     if (tracking.walk || (await read("walk"))) {
       proposeDestination(place);

@@ -4,6 +4,10 @@ as $$
 select concat(
     '{"type":"', core.osrm_type(p_maneuver), '","modifier":"' || p_maneuver.modifier, '","location":', core.osrm_position(p_at),
     ',"bearing_before":', core.whole_bearing(p_maneuver.bearing_before), ',"bearing_after":', core.whole_bearing(p_maneuver.bearing_after),
+    case p_maneuver.type
+        when 'roundabout left' then ',"roundabout_side":"left"'
+        when 'roundabout right' then ',"roundabout_side":"right"'
+    end,
     ',"instruction":' || to_json(core.capitalised(p_clause))::text, '}')
 $$;
 

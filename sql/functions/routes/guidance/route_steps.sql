@@ -24,6 +24,7 @@ begin
                     else core.with_passage(core.step_instruction(s.heading, s.bend, s.street), s.street, s.passage)
                 end
                 || case s.privacy when 'way' then ' (private)' when 'gate' then ', through a private gate' else '' end as instruction,
+                case when s.passage like 'roundabout %' then s.passage else core.step_turn(s.bend) end as turn,
                 s.street,
                 coalesce(s.privacy in ('way', 'gate'), false) as is_private,
                 -- Round the start and the end, not their difference, so that the steps add up to the length of the
@@ -48,5 +49,5 @@ begin
 end
 $$;
 
-comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, street, is_private, metres, risk, isolated_m, fast_road_m, unmarked_crossings} for each turn.';
+comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, turn, street, is_private, metres, risk, isolated_m, fast_road_m, unmarked_crossings} for each turn.';
 grant execute on function core.route_steps(core.offered_walk) to saferoute_api;

@@ -7,9 +7,16 @@ select case
     when p_turn is null then 'Head ' || (
         '{north,north-east,east,south-east,south,south-west,west,north-west}'::text[]
     )[1 + (8 + round(p_heading / 45)::integer) % 8] || ' on '
-    when abs(p_turn) < 30 then 'Continue onto '
-    else case when abs(p_turn) < 60 then 'Bear ' when abs(p_turn) < 130 then 'Turn ' else 'Turn sharply ' end
-        || case when p_turn < 0 then 'left onto ' else 'right onto ' end end || p_street
+    else case core.step_turn(p_turn)
+        when 'straight' then 'Continue'
+        when 'slight left' then 'Bear left'
+        when 'slight right' then 'Bear right'
+        when 'left' then 'Turn left'
+        when 'right' then 'Turn right'
+        when 'sharp left' then 'Turn sharply left'
+        when 'sharp right' then 'Turn sharply right'
+    end || ' onto '
+end || p_street
 $$;
 
 comment on function core.step_instruction(float8, float8, text) is
