@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from common.system import edited_files
+from common.system import edited_files, listings
 from common.system.paths import FILES
 
 FOLDER = FILES / "languages"
@@ -32,7 +32,7 @@ def read(name: str, folder: Path = FOLDER) -> dict[str, Texts]:
     Raise LanguageError if a file lacks the keys, types or placeholders of the English one.
     """
     found: dict[str, Texts] = {}
-    others = {path.name for path in folder.glob("[!._]*") if path.is_dir()} - {"en"}
+    others = {path.name for path in listings.inside(folder, "[!._]*") if path.is_dir()} - {"en"}
     for code in ("en", *sorted(others)):
         # The pages choose a language by the first two letters of the browser's locale.
         if not re.fullmatch("[a-z]{2}", code):

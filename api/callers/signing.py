@@ -3,10 +3,12 @@
 import logging
 import time
 import uuid
+from pathlib import Path
 
 import jwt
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
+from api.shared.errors import unavailable
 from common.security import signing_keys
 from common.security.signing_keys import ALGORITHM, TOKEN_LIFETIME, SigningKey
 from common.settings import Settings
@@ -30,7 +32,8 @@ class Signing:
         self.audience = settings.jwt_audience or AUDIENCE
         self._folder = signing_keys.folder(settings.signing_keys_directory)
         self._keys: list[SigningKey] = []
-        self._files: set[str] = set()
+        self._files: dict[Path, SigningKey] = {}
+        self._failure: str | None = None
         self._scanned_at = float("-inf")
 
     @property
@@ -57,8 +60,15 @@ class Signing:
         return jwt.encode(claims, jwt.Key.load(key.private, ALGORITHM), headers={"kid": key.kid})
 
     def verifying(self, kid: object) -> Ed25519PublicKey | None:
-        """Return the published public key with this id, or None."""
-        keys = signing_keys.published(self._current(), time.time())
+        """Return the published public key with this id, or None.
+
+        Raise RequestError with 503 if the key may be one that cannot be read. Clients retry that,
+        while a 401 would make them give up an SOS.
+        """
+        known = self._current()
+        if self._failure and all(key.kid != kid for key in known):
+            raise unavailable("Cannot read the keys that verify tokens. Retry later.", "PGRST301")
+        keys = signing_keys.published(known, time.time())
         return next((key.private.public_key() for key in keys if key.kid == kid), None)
 
     def key_set(self) -> dict[str, object]:
@@ -67,20 +77,33 @@ class Signing:
         return {"keys": [key.public_jwk for key in keys]}
 
     def _current(self) -> list[SigningKey]:
-        """Return the folder's keys, reloading them if a file was added or removed."""
+        """Return the folder's keys, after a look for files that were added or removed."""
         if time.monotonic() - self._scanned_at > _SCAN_EVERY:
             self._scanned_at = time.monotonic()
-            try:
-                files = {path.name for path in self._folder.glob("*.jwk")}
-                # Comparing the file names is enough, because key files are never edited.
-                if files != self._files:
-                    self._keys = signing_keys.read(self._folder)
-                    self._files = files
-            except (OSError, ValueError, KeyError) as error:
-                # The keys that were already loaded stay in use.
+            self._failure = None
+            self._scan()
+            self._keys = signing_keys.in_order(self._files.values())
+            if self._failure:
                 logger.error(
                     "[signing.keys_unreadable] Could not read the keys that sign access tokens "
                     "(%s). Check the files in SAFEROUTE_SIGNING_KEYS_DIRECTORY.",
-                    type(error).__name__,
+                    self._failure,
                 )
         return self._keys
+
+    def _scan(self) -> None:
+        """Load new files, and forget a key only if the folder was listed and lacks its file."""
+        try:
+            if self._files:
+                self._folder.stat()  # A folder that has vanished may only be unmounted.
+            paths = signing_keys.files(self._folder)
+        except OSError as error:
+            self._failure = type(error).__name__
+            return
+        # Key files are never edited, so each is read once.
+        self._files = {path: key for path, key in self._files.items() if path in paths}
+        for path in set(paths) - self._files.keys():
+            try:
+                self._files[path] = signing_keys.read_file(path)
+            except (OSError, ValueError, KeyError, jwt.PyJWTError) as error:
+                self._failure = type(error).__name__

@@ -7,7 +7,7 @@ published until the last token that it signed has expired.
 """
 
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
@@ -17,6 +17,7 @@ import jwt
 import orjson
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from common.system import listings
 from common.system.paths import HOME
 
 ALGORITHM = "EdDSA"
@@ -63,7 +64,16 @@ def folder(directory: Path) -> Path:
 
 def read(directory: Path) -> list[SigningKey]:
     """Return a folder's keys, sorted by `signs_from`. Raises ValueError or OSError."""
-    keys = [_read(path) for path in folder(directory).glob("*.jwk")]
+    return in_order(map(read_file, files(directory)))
+
+
+def files(directory: Path) -> list[Path]:
+    """Return a folder's key files. Raises OSError."""
+    return listings.inside(folder(directory), "*.jwk")
+
+
+def in_order(keys: Iterable[SigningKey]) -> list[SigningKey]:
+    """Return the keys sorted by `signs_from`, as `signing` and `published` need them."""
     return sorted(keys, key=lambda key: (key.signs_from, key.kid))
 
 
@@ -107,7 +117,8 @@ def add(directory: Path) -> SigningKey:
     return key
 
 
-def _read(path: Path) -> SigningKey:
+def read_file(path: Path) -> SigningKey:
+    """Return the key in a file. Raises OSError, ValueError or KeyError."""
     content = orjson.loads(path.read_bytes())
     private = _algorithm.from_jwk(content)
     if not isinstance(private, Ed25519PrivateKey):

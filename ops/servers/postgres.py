@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.system import edited_files
+from common.system import edited_files, listings
 from ops.servers import private, programs, templates
 from ops.shared.errors import OperatorError
 
@@ -161,8 +161,8 @@ class Server:
 
     @property
     def exists(self) -> bool:
-        """Whether the data folder is completely initialised."""
-        return self._mark.exists()
+        """Whether the data folder is completely initialised. One that is not may be emptied."""
+        return listings.exists(self._mark)
 
     @property
     def is_standby(self) -> bool:

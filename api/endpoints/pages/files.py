@@ -19,6 +19,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from api.shared.errors import no_such_path
+from common.system import listings
 from common.system.paths import FILES
 
 FOLDER = FILES / "web"
@@ -41,7 +42,7 @@ class WebFiles:
         """Read the files. Files that are added later are not served."""
         self._files = {
             path.relative_to(FOLDER).as_posix(): path.read_bytes()
-            for path in sorted(FOLDER.rglob("*"))
+            for path in listings.below(FOLDER, "*")
             if path.suffix in TYPES and _NOT_SERVED.isdisjoint(path.relative_to(FOLDER).parts)
         }
         digest = sha256()

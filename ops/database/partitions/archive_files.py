@@ -19,6 +19,7 @@ from typing import IO
 import psycopg
 
 from common.settings import settings
+from common.system import listings
 from common.system.paths import HOME
 from ops.database.partitions import client_programs
 from ops.shared import maintenance
@@ -122,7 +123,7 @@ def discard(name: str) -> None:
 
 def unfinished() -> Iterator[str]:
     """Yield the names of files that a killed run left unfinished."""
-    for path in folder().glob("*" + UNFINISHED):
+    for path in listings.inside(folder(), "*" + UNFINISHED):
         with suppress(FileNotFoundError, BlockingIOError), path.open("rb") as file:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             yield path.name.removesuffix(UNFINISHED)

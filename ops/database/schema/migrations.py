@@ -28,6 +28,7 @@ from pathlib import Path
 
 import psycopg
 
+from common.system import listings
 from common.system.paths import FILES
 from ops.database.schema.statements import Statement, statements
 from ops.shared.errors import OperatorError
@@ -107,7 +108,7 @@ class Migration:
 
 def known(directory: Path = DIRECTORY) -> list[Migration]:
     """Return all migrations in order. Raise OperatorError if a file is invalid."""
-    found = [read(path) for path in sorted(directory.glob("*.sql"))]
+    found = [read(path) for path in listings.inside(directory, "*.sql")]
     for number, migration in enumerate(found, start=found[0].number if found else 1):
         if migration.number != number:
             raise OperatorError(

@@ -16,6 +16,7 @@ from pathlib import Path
 import psycopg
 from psycopg import sql
 
+from common.system import listings
 from common.system.paths import FILES
 from ops.database.schema import drift, language_rows, migrations, queues
 from ops.database.schema.migrations import Migration
@@ -97,10 +98,18 @@ class _LanguageSource(Source):
         return language_rows.scripts(self.path.parents[1])[self.path]
 
 
+def _below(folder: str) -> list[Path]:
+    """List a folder of `sql/` whole, because a migration drops the objects of missing files."""
+    try:
+        return listings.below(SQL / folder, "*.sql")
+    except OSError as error:
+        raise OperatorError(f"Cannot read {error.filename}: {error.strerror}.") from error
+
+
 def files() -> list[Source]:
     """Return the files of `sql/` in install order."""
-    schema = sorted(map(Source, SQL.glob("schema/**/*.sql")), key=lambda source: source.path.name)
-    others = [*sorted(SQL.glob("partitions/**/*.sql")), *sorted(SQL.glob("functions/**/*.sql"))]
+    schema = sorted(map(Source, _below("schema")), key=lambda source: source.path.name)
+    others = [*_below("partitions"), *_below("functions")]
     languages = SQL.with_name("languages")
     return [
         *(source for source in schema if not source.is_last),

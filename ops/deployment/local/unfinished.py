@@ -8,6 +8,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from common.system import listings
 from ops.deployment.local.profile import Profile
 from ops.servers import private
 from ops.shared.errors import OperatorError
@@ -47,7 +48,7 @@ def refuse_unfinished(profile: Profile) -> None:
     The platform must not start then, because the restore may have brought back people who were
     erased.
     """
-    if note(profile).exists():
+    if listings.exists(note(profile)):
         to = read_note(profile)["to"]
         raise OperatorError(
             f"A restore was interrupted. Finish it with `saferoute restore --to {to} --yes`."

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import cast
 
+from common.system import listings
 from ops.loading.crimes import workbooks as crime_workbooks
 from ops.loading.crimes.files import most_unpacked, naming_damage
 from ops.loading.crimes.formats import FileError
@@ -73,7 +74,8 @@ def _files_of(path: Path, suffixes: Suffixes) -> Iterator[Source | Unreadable]:
     try:
         with naming_damage(path.name):
             if path.is_dir():
-                inside = {str(f.relative_to(path)): f for f in path.rglob("*") if f.is_file()}
+                files = (each for each in listings.below(path, "*") if each.is_file())
+                inside = {str(each.relative_to(path)): each for each in files}
                 for name in _crime_file_names(inside, path.name, suffixes):
                     yield from _files_of(inside[name], suffixes)
             elif _is_archive(path):

@@ -12,6 +12,7 @@ from api.shared.errors import RequestError
 from common.security import signing_keys
 from common.security.signing_keys import PUBLISHED_BEFORE, TOKEN_LIFETIME
 from common.settings import Settings
+from tests.support.descriptors import no_descriptor_left
 
 PERSON = "0192f0c1-0000-7000-8000-000000000001"
 SESSION = "0192f0c1-0000-7000-8000-000000000002"
@@ -127,6 +128,42 @@ async def test_an_unreadable_key_file_leaves_the_other_keys_working(
     (known.signing_keys_directory / "broken.jwk").write_text("{")
     clock.now += 2
     assert await accepted(Tokens(known, signer), token)
+    assert await accepted(Tokens(known), token), "also in a process that starts now"
+
+
+async def test_a_process_that_cannot_list_its_keys_keeps_them(
+    known: Settings, clock: Clock
+) -> None:
+    folder = known.signing_keys_directory
+    signing_keys.add(folder)
+    signer = Signing(known)
+    token = signer.token(PERSON, SESSION)
+    assert await accepted(Tokens(known, signer), token)
+    tokens = Tokens(known, signer)
+    clock.now += 2
+    with no_descriptor_left():
+        assert await accepted(tokens, token)
+    folder.rename(folder.with_name("unmounted"))
+    clock.now += 2
+    assert await accepted(Tokens(known, signer), token)
+
+
+async def test_a_token_whose_key_cannot_be_read_yet_gets_an_error_that_clients_retry(
+    known: Settings, clock: Clock
+) -> None:
+    signing_keys.add(known.signing_keys_directory)
+    token, tokens = Signing(known).token(PERSON, SESSION), Tokens(known)
+    with pytest.raises(RequestError) as refusal, no_descriptor_left():
+        await tokens.caller(f"Bearer {token}".encode())
+    assert refusal.value.status == 503
+    clock.now += 2
+    assert await accepted(tokens, token)
+
+
+def test_a_folder_that_cannot_be_listed_is_not_taken_for_an_empty_one(known: Settings) -> None:
+    signing_keys.add(known.signing_keys_directory)
+    with pytest.raises(OSError, match="Too many open files"), no_descriptor_left():
+        signing_keys.read(known.signing_keys_directory)
 
 
 @pytest.mark.parametrize(
