@@ -4,11 +4,12 @@ Each installation has its own supervisord, whose socket is in the installation's
 """
 
 import contextlib
+import fcntl
 import getpass
 import os
 import sys
 import time
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from http.client import HTTPException
@@ -25,6 +26,8 @@ from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
 
 _TEMPLATE = FILES / "deploy" / "supervisord.conf.j2"
+REVIVER = "reviver"
+"""See reviver.py. It is a part of the supervision, and not one of the installation's programs."""
 _PRIORITY_OF_EXTRAS = 50  # They stop after the gateway, and before the servers.
 _SECONDS_TO_START = 60  # A worker that has run this long is assumed to be ready.
 _LOG_END = 2**16  # This many bytes at the end of a log are searched for the "ready" line.
@@ -62,7 +65,13 @@ class Program:
         return self.group in ("routing", "api", "sos", "live", "worker")
 
 
-def configuration(folder: Path, wanted: Sequence[Program], *, like_systemd: bool = False) -> str:
+def configuration(
+    folder: Path,
+    wanted: Sequence[Program],
+    *,
+    python: str | Path = sys.executable,
+    like_systemd: bool = False,
+) -> str:
     """Render supervisord's configuration. Simulated hosts of a cluster set `like_systemd`."""
     groups: dict[str, list[str]] = {}
     wanted = [each for each in wanted if not each.is_extra] + [
@@ -72,7 +81,9 @@ def configuration(folder: Path, wanted: Sequence[Program], *, like_systemd: bool
         if (like_systemd or "-" in program.name) and not program.is_extra:
             groups.setdefault(program.group, []).append(program.name)
     values = {"folder": folder, "programs": wanted, "groups": groups, "like_systemd": like_systemd}
-    return templates.render(_TEMPLATE, caller=getpass.getuser(), **values)
+    return templates.render(
+        _TEMPLATE, caller=getpass.getuser(), python=python, reviver=REVIVER, **values
+    )
 
 
 @dataclass(frozen=True)
@@ -89,6 +100,11 @@ class Process:
     def runs(self) -> bool:
         """Whether the program is running or starting."""
         return self.state in ("RUNNING", "STARTING", "BACKOFF")
+
+    @property
+    def is_given_up(self) -> bool:
+        """Whether it has failed to start four times, and waits for the reviver."""
+        return self.state == "FATAL"
 
 
 @dataclass(frozen=True)
@@ -225,11 +241,30 @@ class Supervisor:
 
         Do nothing if the program is unknown or already stopped.
         """
+        if self._stop(name, wait=wait):
+            return
+        with self._turn():
+            while not self._stop(name, wait=wait):
+                # supervisord cannot stop a program between two starts, so it would come back.
+                with contextlib.suppress(Fault):
+                    self._call_for("startProcess", name, True)
+
+    def _stop(self, name: str, *, wait: bool) -> bool:
+        """Stop a program, and return whether it will stay stopped."""
         try:
             self._call_for("stopProcess", name, wait)
         except Fault as fault:
-            if fault.faultCode not in (Faults.NOT_RUNNING, Faults.BAD_NAME):
+            if fault.faultCode == Faults.NOT_RUNNING:
+                return self.process(name).state in ("STOPPED", "STOPPING", "UNKNOWN")
+            if fault.faultCode != Faults.BAD_NAME:
                 raise
+        return True
+
+    def revive(self, name: str) -> None:
+        """Start a program if supervisord has given it up, and nobody has stopped it since."""
+        with self._turn(), contextlib.suppress(OperatorError):
+            if self.process(name).is_given_up:
+                self.start_process(name)
 
     def signal_process(self, name: str, signal: str) -> None:
         """Send a signal, such as HUP, to a running program."""
@@ -246,7 +281,8 @@ class Supervisor:
 
     def processes(self) -> list[Process]:
         """Return the state of every program, in start order."""
-        return [_process(entry) for entry in self._call("getAllProcessInfo")]
+        entries = self._call("getAllProcessInfo")
+        return [_process(entry) for entry in entries if entry["name"] != REVIVER]
 
     def is_working(self, name: str) -> bool:
         """Return whether a program is running. A worker must also have logged that it is ready."""
@@ -260,7 +296,7 @@ class Supervisor:
         return process.seconds > _SECONDS_TO_START or self._has_logged_ready(process)
 
     def has_failed(self, name: str) -> bool:
-        """Return whether a started program has exited and will not be restarted."""
+        """Return whether a started program has exited, and is not being restarted just now."""
         return not self.process(name).runs
 
     def last_words(self, name: str) -> str:
@@ -296,6 +332,19 @@ class Supervisor:
     def log(self, name: str) -> Path:
         """Return the log file of a program, or of `supervisor`."""
         return self.folder / "logs" / f"{name}.log"
+
+    @contextlib.contextmanager
+    def _turn(self) -> Iterator[None]:
+        """Keep the reviver from starting a program that a command has just stopped.
+
+        The lock is on a folder, so it needs no room on the disk.
+        """
+        handle = os.open(self.folder / "logs", os.O_RDONLY | os.O_DIRECTORY)
+        try:
+            fcntl.flock(handle, fcntl.LOCK_EX)
+            yield
+        finally:
+            os.close(handle)
 
     def _call_for(self, method: str, name: str, *arguments: object) -> Any:
         """Call a method for a program, which is in the group of its kind or in one of its own."""

@@ -18,7 +18,7 @@ from ops.servers.waiting import wait
 from ops.shared import database_errors
 from ops.shared.errors import OperatorError
 
-_RETRY_S = 10
+_RETRY_S = 3
 
 
 def serve(profile: Profile, variables: Mapping[str, str], start: Callable[[], None]) -> NoReturn:

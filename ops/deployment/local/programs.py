@@ -15,7 +15,9 @@ _GATEWAY = FILES / "deploy" / "local" / "gateway.sh"
 
 def supervisors_configuration(profile: Profile) -> str:
     """Return supervisord's configuration, which lists the programs and their commands."""
-    return supervision.configuration(profile.folder, list(_programs(profile)))
+    return supervision.configuration(
+        profile.folder, list(_programs(profile)), python=_python(profile)
+    )
 
 
 def _programs(profile: Profile) -> Iterator[Program]:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import typer
 
+from common.system import listings
 from ops.deployment.local import databases
 from ops.deployment.local.profile import Profile
 from ops.servers import redis_cluster
@@ -21,7 +22,7 @@ _BAD_MEMBERSHIP = "cluster config file"
 
 def launch(profile: Profile) -> None:
     """Start the nodes without waiting for them. Empty them first if they never have served."""
-    if not _mark(profile).exists():
+    if not listings.exists(_mark(profile)):
         for node in profile.redis:
             profile.supervisor.stop_process(node.name)
             node.empty()
@@ -93,6 +94,7 @@ def _set_aside(profile: Profile, node: RedisNode) -> bool:
     was_loading = "Server initialized" in said and "Ready to accept connections" not in said
     if not supervisor.has_failed(node.name) or not (was_loading or _BAD_MEMBERSHIP in said):
         return False
+    supervisor.stop_process(node.name)
     aside = _aside(node)
     shutil.rmtree(aside, ignore_errors=True)
     aside.mkdir(mode=0o700)
