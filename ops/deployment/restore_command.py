@@ -17,7 +17,7 @@ from ops.database.backups.recovery import EXAMPLE, Way
 from ops.deployment import target
 from ops.deployment.local import recovery as local_recovery
 from ops.deployment.local.profile import find_profile
-from ops.people import erasure
+from ops.people import deletions
 from ops.servers import heartbeats
 from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
@@ -193,7 +193,7 @@ def _apply(file: Path, without: list[str]) -> None:
     with step("Replaying decisions and alarms"), maintenance.exclusive() as connection:
         refused = carry_over.replay(connection, file, without)
         heartbeats.forget_all(connection)
-    erasure.finish_open()
+    deletions.finish_after_restore()
     carry_over.exit_if_refused(refused, file)
     typer.echo(f"Applied. {file} holds personal data, so delete it with `shred -u`.")
 

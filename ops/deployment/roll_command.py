@@ -14,7 +14,7 @@ from ops.deployment import target
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory, members
 from ops.deployment.ha.startup import held
-from ops.deployment.local import environment, startup
+from ops.deployment.local import environment, services
 from ops.deployment.local.profile import find_profile
 from ops.servers import roll as rolling
 from ops.servers.roll import Kind, Member
@@ -76,7 +76,7 @@ def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
                     raise OperatorError(
                         "The local installation is not running. Start it with `saferoute stack up`."
                     )
-                yield startup.members(profile), []
+                yield services.members(profile), []
                 environment.remember(environment_file())
         case None:
             raise OperatorError(

@@ -14,7 +14,15 @@ from common.providers import providers_file
 from common.settings import environment_file, settings
 from ops.database.backups.destination import Destination
 from ops.deployment import stack_command as stack
-from ops.deployment.local import environment, foreground, public, scaling, service, startup
+from ops.deployment.local import (
+    environment,
+    foreground,
+    public,
+    scaling,
+    service,
+    services,
+    startup,
+)
 from ops.deployment.local.profile import (
     GATEWAY_HOST,
     Profile,
@@ -155,4 +163,4 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
         "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
         "SAFEROUTE_API_PROCESSES": str(sharing),
     }
-    foreground.serve(profile, variables, lambda: startup.start_gateway_first(profile, False))
+    foreground.serve(profile, variables, lambda: services.start(profile))

@@ -15,7 +15,7 @@ import psycopg
 from ops.people import archives, erasure
 from ops.shared import maintenance
 from ops.shared.errors import OperatorError
-from ops.shared.progress import bar
+from ops.shared.progress import bar, step
 
 TURN = 50
 """The number of accounts, or of walks, that are finished together."""
@@ -48,8 +48,10 @@ def finish(connection: psycopg.Connection, seconds: float = math.inf) -> None:
     erasure failed or had no turn. The next run continues with those.
     """
     deadline = time.monotonic() + seconds
-    accounts, journeys = due(connection)
     problems: list[str] = []
+    with maintenance.noting_failure(problems):
+        connection.execute("select core.close_other_erased()")
+    accounts, journeys = due(connection)
     if journeys:
         with maintenance.noting_failure(problems):
             _finish_journeys(connection, journeys)
@@ -78,12 +80,25 @@ def finish(connection: psycopg.Connection, seconds: float = math.inf) -> None:
         raise OperatorError("; ".join(dict.fromkeys(problems)))
 
 
+def finish_after_restore() -> None:
+    """Finish the erasures that a restore has replayed. Raises OperatorError if some remain."""
+    # The workers have just started, and may hold the lock for their own maintenance.
+    with maintenance.exclusive("restore") as connection, step("Finishing erasures"):
+        try:
+            finish(connection)
+        except OperatorError as error:
+            raise OperatorError(
+                f"The database is restored, but erasures are not finished: {error}. Correct that, "
+                "and run `saferoute users finish-deletions`."
+            ) from error
+
+
 def _finish_journeys(connection: psycopg.Connection, journeys: list[UUID]) -> None:
     with bar("Searching archives (rows read)") as advance:
         archives.remove_journeys(connection, journeys, advance)
     for turn in _turns(journeys):
-        step = partial(connection.execute, "select core.finish_removed_journeys(%s)", [turn])
-        maintenance.with_lock_retries(connection, "deleted walks could not be erased", step)
+        erase = partial(connection.execute, "select core.finish_removed_journeys(%s)", [turn])
+        maintenance.with_lock_retries(connection, "deleted walks could not be erased", erase)
 
 
 def _turns(ids: list[UUID]) -> list[list[UUID]]:

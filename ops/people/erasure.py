@@ -18,21 +18,13 @@ from ops.people import archives as person_archives
 from ops.people import proof, sessions
 from ops.shared import maintenance
 from ops.shared.errors import OperatorError
-from ops.shared.progress import bar, step
+from ops.shared.progress import bar
 
 STEP_ROWS = 5000
 """The most rows deleted per transaction. One that holds the walker's lock may end earlier."""
 _STEP_WALKS = 100
 _ROUNDS = 3
 _NOT_DELETED = "this person's rows could not be deleted"
-_SECONDS_FOR_REPLICAS = 60
-_OPEN = """
-select user_id from core.erasures, core.find_erased(user_digest) as user_id
-where finished_at is null and user_id is not null and not (
-    core.alerts_need_person(user_id) and not core.shows_open_alert(user_id, null)
-    and exists (select from core.deleted_accounts where person_id = user_id)
-)
-"""
 _STEP = "select leaf::text, removed from core.erase_user(%s, %s, core.upkeep_turn())"
 
 Receipt = dict[str, Any]
@@ -99,15 +91,6 @@ def erase_together(
         [(finished,)] = connection.execute("select core.finish_erasure(%s, %s, %s)", values)
         receipts.append(finished)
     return receipts, out_of_reach
-
-
-def finish_open() -> None:
-    """Erase the people whom a restore has brought back, unless a hidden alert still needs them."""
-    with maintenance.exclusive() as connection:
-        if people := connection.execute(_OPEN).fetchall():
-            with step("Repeating later erasures of people"):
-                for (user_id,) in people:
-                    erase(connection, user_id, _SECONDS_FOR_REPLICAS)
 
 
 def count(connection: psycopg.Connection, user_id: UUID) -> list[dict[str, Any]]:

@@ -186,6 +186,10 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     done = saferoute(*to, "--yes", **stack.environment)
     assert done.returncode == 0, done.stderr
     assert list(stack.processes()) == EVERYTHING
+    log = Supervisor(stack.folder).log("supervisor").read_text()
+    started = re.findall(r"spawned: '([\w-]+)'", log.rpartition("spawned: 'primary'")[2])
+    assert started[:3] == ["sos", "worker-alarm-1", "gateway"], "an SOS waits for nothing else"
+    assert started[-2:] == ["replica", "analysts"]
     with stack.connect("admin", "primary") as admin:
         assert admin.execute("select to_regclass('core.of_later')").fetchone() == (None,)
         assert admin.execute("select to_regclass('core.contacts')").fetchone() != (None,)

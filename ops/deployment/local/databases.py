@@ -45,6 +45,13 @@ def start_primary(profile: Profile) -> None:
             supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
 
 
+def start_standbys(profile: Profile) -> None:
+    """Start all standbys, and let the analysts in."""
+    for standby in profile.standbys:
+        start_standby(profile, standby)
+    admit_analysts(profile)
+
+
 def start_standby(profile: Profile, node: Node) -> None:
     """Start a standby, copying the primary first if it is new or cannot catch up."""
     with maintenance.changing_replica(_admin(profile.primary), node.name):

@@ -9,6 +9,7 @@ import shutil
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 
 import psycopg
@@ -17,10 +18,10 @@ import typer
 from ops.database.backups import carry_over, pgbackrest, recovery
 from ops.database.backups import command as backup
 from ops.database.backups.recovery import Way
-from ops.deployment.local import databases, preflight, startup
+from ops.deployment.local import databases, preflight, services, startup
 from ops.deployment.local.profile import Profile
 from ops.deployment.local.unfinished import changes, forget, note, read_note, write_note
-from ops.people import erasure
+from ops.people import deletions
 from ops.servers import heartbeats, passwords
 from ops.servers.postgres import Server
 from ops.shared import console, maintenance
@@ -115,7 +116,7 @@ def restore(
         startup.start_supervisor(profile)
         _fetch(profile, way)
         with step("Stopping the programs that write to the database"):
-            startup.stop_services(profile)
+            services.stop(profile)
         if planned:
             shutil.copy(planned, changes(profile))
             carry_over.save(servers, way.since, changes(profile))
@@ -177,15 +178,21 @@ def _replace(profile: Profile, way: Way, old: Path | None) -> None:
 
 
 def _finish(profile: Profile, changed: bool) -> None:
-    """Repeat the erasures, and start the other programs."""
-    startup.start_followers(profile)
-    erasure.finish_open()
-    # The restore is complete, so delete its note file now. If this command is interrupted after
-    # this point, `saferoute stack up` is enough to start the remaining programs.
-    forget(profile)
+    """Start the other programs, and then finish the erasures that the replay has begun."""
     with maintenance.connect() as connection:
         heartbeats.forget_all(connection)
-    startup.start_services(profile, changed)
+    # Delete the note before the first new SOS, which another run would otherwise throw away with
+    # this database. If the command is interrupted from here on, `saferoute stack up` starts the
+    # remaining programs, and the daily maintenance finishes the erasures.
+    forget(profile)
+    services.run_each(
+        partial(services.start, profile, schema_changed=changed),
+        deletions.finish_after_restore,
+        _back_up,
+    )
+
+
+def _back_up() -> None:
     try:
         with step("Backing up the restored database"):
             backup.make(pgbackrest.open_repository())
@@ -203,8 +210,7 @@ def _resume_with_old_data(profile: Profile) -> str:
     forget(profile)
     state = "The platform is DOWN. Try `saferoute stack up`, and then run `saferoute backup`."
     with suppress(OperatorError, psycopg.Error):
-        startup.start_followers(profile)
-        startup.start_services(profile, schema_changed=False)
+        services.start(profile)
         state = "The platform runs again. Run `saferoute backup` now."
         # The attempt may have archived a new timeline. Until the old data have a newer backup,
         # later restores would follow that timeline, and miss all that is written from now on.
@@ -219,7 +225,7 @@ def _put_back(profile: Profile) -> None:
     found = read_note(profile)
     with step("Putting back the data from before the restore"):
         if profile.supervisor.runs:
-            startup.stop_services(profile)
+            services.stop(profile)
             _stop_servers(profile)
         data = profile.primary.server.data
         old = Path(found["old"]) if found["old"] else None

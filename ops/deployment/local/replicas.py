@@ -11,7 +11,7 @@ import psycopg
 
 from common.settings import settings
 from ops.database.backups import archiving
-from ops.deployment.local import databases, startup
+from ops.deployment.local import databases, services
 from ops.deployment.local.profile import Profile, change_nodes, find_profile
 from ops.deployment.local.programs import supervisors_configuration
 from ops.servers import ports
@@ -72,7 +72,7 @@ def add(profile: Profile, port: int | None) -> str:
     with maintenance.changing_replica(_admin(profile.primary), node.name):
         profile.supervisor.update(supervisors_configuration(profile))
         databases.start_standby(profile, node)
-    startup.start_ours(profile)
+    services.start_ours(profile)
     return node.name
 
 
@@ -134,7 +134,7 @@ def remove(profile: Profile, node: Node) -> None:
 def finish_removal(profile: Profile, name: str) -> None:
     """Stop and delete a replica that the settings no longer list. It is safe to repeat."""
     with maintenance.changing_replica(_admin(profile.primary), name):
-        startup.start_ours(profile)
+        services.start_ours(profile)
         profile.supervisor.update(supervisors_configuration(profile))
         clear(profile, name)
 

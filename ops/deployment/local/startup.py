@@ -1,17 +1,10 @@
-"""Start and stop the programs of a local installation in dependency order."""
+"""Start supervisord and the primary of a local installation, and then its services."""
 
-import os
-import time
-from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
-from functools import partial
 
-import psycopg
 import typer
 
 from common.settings import environment_file, settings
-from common.system import priority
 from ops.database.backups import beside
 from ops.database.schema import installation
 from ops.deployment.local import (
@@ -19,31 +12,28 @@ from ops.deployment.local import (
     databases,
     environment,
     interruptions,
-    redis_nodes,
     scaling,
+    services,
     unfinished,
 )
 from ops.deployment.local.profile import Profile, find_profile
 from ops.deployment.local.programs import supervisors_configuration
-from ops.servers import alarm_calls, connections, heartbeats
-from ops.servers import roll as rolling
+from ops.servers import connections
 from ops.servers.counts import Budget
-from ops.servers.ports import listens, refuse_taken_ports
-from ops.servers.processes import PLAYGROUND, STAND_IN
-from ops.servers.roll import Member
+from ops.servers.ports import refuse_taken_ports
+from ops.servers.processes import PLAYGROUND
+from ops.servers.supervision import REVIVER
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
 _CAN_WAIT = ("routing", "sos", "worker", "mirror", "model", PLAYGROUND)
 """The kinds of program whose restart fails no call: their work waits, or is done elsewhere."""
-_FOR_TRIALS = (STAND_IN, PLAYGROUND)
 
 
 def boot() -> None:
     """Start an existing installation's programs after a reboot.
 
-    An SOS needs only the primary, the gateway, the lane and an alarm worker. So these start before
-    anything else is waited for, and keep running if something else fails.
+    What an SOS needs starts and keeps running, whatever else fails.
     """
     profile = find_profile()
     with profile.lock():
@@ -55,30 +45,15 @@ def boot() -> None:
             # primary.
             return
         unfinished.refuse_unfinished(profile)
-        databases.start_primary(profile)
-        changed = installation.install()
-        _start_each(
-            partial(redis_nodes.launch, profile),
-            partial(start_gateway_first, profile, changed),
-            partial(start_followers, profile),
-        )
-
-
-def start_gateway_first(profile: Profile, schema_changed: bool) -> None:
-    """Start the services so that the gateway does not wait for the route engine."""
-    _start_each(partial(_start_gateway, profile), partial(start_services, profile, schema_changed))
-
-
-def _start_each(*steps: Callable[[], object]) -> None:
-    """Run every step, even if an earlier one fails. Then raise the first failure."""
-    failures = []
-    for start in steps:
         try:
-            start()
-        except (OperatorError, OSError) as error:
-            failures.append(error)
-    if failures:
-        raise failures[0]
+            databases.start_primary(profile)
+            changed = installation.install()
+        except services.FAILURES:
+            # The primary keeps trying by itself, and these serve as soon as it is back.
+            with suppress(*services.FAILURES):
+                services.start_for_alarms(profile)
+            raise
+        services.start(profile, schema_changed=changed)
 
 
 def start_or_update(profile: Profile, restart: bool | None) -> None:
@@ -100,14 +75,8 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
     # The phase `post` drops what the previous code uses, so it waits until that code has stopped.
     is_rolling = _is_serving(profile)
     changed = start_database(profile, "pre" if is_rolling else None)
-    try:
-        start_followers(profile)
-    except OperatorError:
-        if not is_rolling:  # An SOS needs neither Redis nor a standby.
-            start_gateway_first(profile, changed)
-        raise
     _make_room(profile, restart)
-    start_services(profile, changed)
+    services.start(profile, schema_changed=changed)
     if is_rolling:
         installation.finish()
     _restart_databases(profile, restart)
@@ -124,6 +93,7 @@ def _make_room(profile: Profile, restart: bool | None) -> None:
     if is_short and "max_connections" in databases.pending_restart(profile.primary):
         what = "PostgreSQL must restart to allow more connections. Meanwhile even an SOS fails."
         _require_consent(profile, what, restart)
+        databases.start_standbys(profile)
         databases.restart_pending(profile)
     connections.admit_workers(budget.workers)
 
@@ -146,18 +116,8 @@ def _restart_databases(profile: Profile, restart: bool | None) -> None:
         return
     databases.restart_pending(profile)
     with step("Waiting for the processes to reconnect"):
-        for member in members(profile):
+        for member in services.members(profile):
             profile.supervisor.wait(member.program, member.is_ready)
-
-
-def members(profile: Profile) -> list[Member]:
-    """Return Safe Route's own processes, in the order in which they are started and restarted."""
-    is_small = len(profile.redis) == 1
-    return [
-        Member(process.name, profile.supervisor, process.ready_url, may_pause=is_small)
-        for process in profile.processes
-        if process.name not in _FOR_TRIALS
-    ]
 
 
 def _is_serving(profile: Profile) -> bool:
@@ -175,39 +135,6 @@ def start_database(profile: Profile, phase: str | None = None) -> bool:
     databases.start_primary(profile)
     backups.prepare(profile)
     return installation.install(phase)
-
-
-def start_followers(profile: Profile) -> None:
-    """Start Redis and the standbys. A standby that cannot catch up is copied afresh."""
-    _start_each(partial(redis_nodes.start, profile), partial(_start_standbys, profile))
-
-
-def _start_standbys(profile: Profile) -> None:
-    for standby in profile.standbys:
-        databases.start_standby(profile, standby)
-    databases.admit_analysts(profile)
-
-
-def start_services(profile: Profile, schema_changed: bool) -> None:
-    """Start Safe Route's processes, nginx and, if configured, the program that mirrors backups."""
-    _start_each(
-        partial(start_ours, profile, schema_changed=schema_changed),
-        partial(_start_gateway, profile),
-    )
-    if port := profile.ports.get(PLAYGROUND):
-        profile.supervisor.wait(PLAYGROUND, partial(listens, "127.0.0.1", port))
-    if profile.destination.is_mirrored:
-        profile.supervisor.start_process("mirror")
-
-
-def stop_services(profile: Profile) -> None:
-    """Stop the gateway, and then all Safe Route processes, so that none writes to the database."""
-    supervisor, ours = profile.supervisor, {process.name for process in profile.processes}
-    supervisor.stop_process("gateway")
-    for name in ours:
-        supervisor.stop_process(name, wait=False)
-    while any(each.pid for each in supervisor.processes() if each.name in ours):
-        time.sleep(0.1)
 
 
 def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
@@ -230,6 +157,7 @@ def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
         with step("Applying the new list of programs"):
             supervisor.update(configuration)
     if supervisor.runs:
+        supervisor.start_process(REVIVER)
         down = {process.name for process in supervisor.processes() if not process.runs}
         refuse_taken_ports(profile.ports_of(down), wait_s=0)
         return
@@ -248,63 +176,3 @@ def _require_consent(profile: Profile, what: str, restart: bool | None) -> None:
             "The change was not applied, because it needs a restart that interrupts the service. "
             f"At a quiet moment, run `{interruptions.RESTART_NOW}`."
         )
-
-
-def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
-    """Start the route engine, the API, the live gateways and the workers.
-
-    Processes that are already running are restarted one by one if their code, the settings or the
-    schema changed, or if they are silent or do not become ready.
-    """
-    supervisor = profile.supervisor
-    _stop_outdated_trial_programs(profile)
-    running = {process.name for process in supervisor.processes() if process.runs}
-    for process in profile.processes:
-        if process.name not in running:
-            supervisor.start_process(process.name)
-    heartbeats.expect(profile.programs)
-    silent = heartbeats.silent() if profile.nodes else set()
-    titles = {"routing": "Route engine", "api": "API and live gateways", "worker": "Workers"}
-    for package, title in titles.items():
-        wanted, mark = profile.code_digest(package), f"{package}-code"
-        is_outdated = schema_changed or profile.remembered(mark) != wanted
-        with step(title):
-            # Wait for the processes that were down first, so that they serve while a peer restarts.
-            for member in sorted(members(profile), key=lambda each: each.program in running):
-                if member.package != package:
-                    continue
-                must_restart = is_outdated or member.program in silent
-                if member.program in running and (must_restart or member.is_stuck()):
-                    supervisor.stop_process(member.program)
-                rolling.start(member)
-        profile.remember(mark, wanted)
-    if profile.nodes:  # Beside the operator's own database, the settings' folder may be read-only.
-        environment.remember(environment_file())
-
-
-def _stop_outdated_trial_programs(profile: Profile) -> None:
-    """Stop the stand-in model and the playground if they are outdated. The caller restarts them."""
-    wanted = profile.code_digest("ops")
-    if profile.remembered("ops-code") != wanted:
-        for name in set(_FOR_TRIALS) & set(profile.programs):
-            profile.supervisor.stop_process(name)
-        profile.remember("ops-code", wanted)
-
-
-def _start_gateway(profile: Profile) -> None:
-    supervisor, gateway = profile.supervisor, profile.gateway
-    values = settings()
-    login = values.conninfo("authenticator", values.authenticator_password)
-    # The gateway must start even if the database is away. It then knows the built-in calls.
-    with suppress(psycopg.Error), psycopg.connect(login) as connection:
-        gateway = replace(gateway, alarm_calls=alarm_calls.read(connection))
-    if gateway.configure() and supervisor.process("gateway").runs:
-        supervisor.signal_process("gateway", "HUP")
-    with step(f"Gateway on {profile.public.url if profile.public else profile.url}"):
-        supervisor.start_process("gateway")
-        supervisor.wait("gateway", lambda: listens("127.0.0.1", gateway.port))
-    # Every call for help passes through nginx. Its later workers inherit the master's priority.
-    with suppress(OSError):
-        if master := supervisor.process("gateway").pid:
-            priority.set_niceness(master, priority.GATEWAY)
-            os.setpriority(os.PRIO_PGRP, master, priority.GATEWAY)

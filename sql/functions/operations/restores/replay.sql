@@ -85,8 +85,7 @@ begin
         perform ops.close_account(v_batch.person_id);
         v_digests := array_remove(v_digests, core.user_digest(v_batch.person_id));
     end loop;
-    -- An open receipt outlasts an interruption of the caller.
-    perform core.begin_erasure(p) from unnest(v_digests) as d, core.find_erased(d) as p where p is not null;
+    perform core.close_erased(v_digests);
     perform core.apply_opt_outs(), core.resume_alarms();
 
     select count(*) filter (where o.is_alert) as alerts, count(*) filter (where not o.is_alert) as watches,

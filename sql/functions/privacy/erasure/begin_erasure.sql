@@ -18,10 +18,7 @@ begin
         ));
     end if;
 
-    insert into core.erasures (user_digest, removed)
-    select core.user_digest(p_user_id), jsonb_object_agg(d.relation::text, 0) from core.user_data as d
-    inner join pg_catalog.pg_class as c on c.oid = d.relation
-    on conflict (user_digest) where finished_at is null do nothing;
+    perform core.open_receipt(core.user_digest(p_user_id));
     select e.erasure_id into strict v_erasure_id
     from core.erasures as e
     where e.user_digest = core.user_digest(p_user_id) and e.finished_at is null;

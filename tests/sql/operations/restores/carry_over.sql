@@ -93,8 +93,9 @@ reset role;
 select is(
     (select digests from carried), array[core.user_digest('00000000-0000-4000-8000-000000000002')], 'carry_over returns the digest of the user who must be erased again'
 );
-select is(
-    (select core.find_erased(digests[1]) from carried), '00000000-0000-4000-8000-000000000002'::uuid, 'the erased user is found by the digest of their id'
+select is_empty(
+    $$select from core.users where user_id = '00000000-0000-4000-8000-000000000002'$$,
+    'the erased user''s account is gone before the platform serves again'
 );
 select is(
     (select core.receipt_digest(core.erasure_receipt(erasure_id)) from erasure),
