@@ -110,9 +110,14 @@ async def test_arriving_on_time_needs_no_code(town: Town, phone: Phone) -> None:
     await phone.move(*HOME)
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("Last position received")
-    await page.wait_for_load_state("networkidle")
     await phone.tap("I’ve arrived")
     await expect(page.locator("#ended")).to_contain_text("You arrived at")
+
+    # If these words stayed in the page, they would show again for a moment when the next walk ends.
+    await phone.button("Timer").click()
+    await phone.button("Start").click()
+    await expect(page.locator("#watch-times")).to_be_visible()
+    assert await page.locator("#ended").text_content() == ""
 
 
 async def test_an_sos_follows_the_walker_until_the_real_code_is_entered(

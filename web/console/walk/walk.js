@@ -94,6 +94,8 @@ function drawSheet() {
     byId("plan").hidden = isWalking;
     byId("under-way").hidden = !isWalking;
     document.body.classList.toggle("walking", isWalking);
+    // The end of the walk before, such as "You arrived", would otherwise show again until this walk's end has been drawn.
+    say(byId("ended"), "");
     if (!isWalking) {
       resumePlan();
       byId("plan-title").focus();
