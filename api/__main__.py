@@ -37,7 +37,7 @@ async def _serve(known: Settings) -> None:
     allow_files(known.api_connections)
     backend = Backend(known, "sos" if isinstance(known, alarm_lane.LaneSettings) else "api")
     servers, catalogue, redis = backend.servers, backend.catalogue, backend.redis
-    events = Events(backend.live)
+    events = Events(backend.live, known.api_connections // 2)
     traffic = Traffic(partial(_refusal, catalogue), known.api_connections, events.end)
     identity = tls.identity(known)
     api = HttpServer(

@@ -84,6 +84,7 @@ class Scene:
 
     async def sos(self, page: Page) -> None:
         """Press SOS while offline, so that the request never reaches the server."""
+        await page.route("**/live/events?*", lambda route: route.abort())  # A stream is never idle.
         await self.walk(page)
         await page.wait_for_load_state("networkidle")
         await page.context.set_offline(True)

@@ -1,6 +1,12 @@
 // @ts-check
-// Reconnect after this long without data. The server sends a keep-alive every 25 s.
+// Reconnect after this long without data.
 var SILENT_MS = 40000;
+// A heartbeat says that the stream has missed nothing, and counts like a poll. It must come before keepPolling finds a poll due.
+var HEARTBEAT_S = 6;
+// While all is well and the stream works, the snapshot and the address are fetched only this often.
+var CALM_MS = 60000;
+// An address is fetched sooner if she has gone further than this from it.
+var SAME_PLACE_M = 150;
 var STREAM_LIMIT = 1000000; // The browser buffers the whole stream, so it is reopened after this many characters.
 var walk = /** @type {any} */ (null);
 var path = [];
@@ -11,10 +17,14 @@ var through = 0;
 var heardAt = 0;
 var stream = /** @type {any} */ (null);
 var isFailing = false;
+// When the last snapshot was requested, and when the stream last brought a state or an alert.
+var fetchedAt = 0;
+var changedAt = 0;
+var heartbeatTimer = 0;
 // The street addresses of the walker's position (`place`) and destination (`goal`). `text` is the
-// address, and `asked` has the coordinates for which it was looked up.
-var place = { asked: "", askedAt: 0, text: "", emergencyNumber: null };
-var goal = { asked: "", askedAt: 0, text: "", emergencyNumber: null };
+// address, and `at` and `asked` have the coordinates for which it was looked up.
+var place = { at: null, asked: "", askedAt: 0, text: "", emergencyNumber: null };
+var goal = { at: null, asked: "", askedAt: 0, text: "", emergencyNumber: null };
 // The walker may add a name and a phone number to the link, after the token. The server never sees them.
 var sender = { name: linkValue("name").slice(0, 40), phone: (/^\+\d{7,15}$/.exec(linkValue("tel")) || [""])[0] };
 
@@ -99,14 +109,22 @@ function draw() {
   put("length", isWay ? fill(words.length, { distance: distance(metres) }) : "");
 }
 
+function metresBetween(a, b) {
+  var east = (a.lon - b.lon) * Math.cos((a.lat * Math.PI) / 180);
+  return 111320 * Math.sqrt(Math.pow(east, 2) + Math.pow(a.lat - b.lat, 2));
+}
+
 // Looks up the address of the point `at` and stores it in `described`. The address is no more precise than the share link allows.
 function describe(at, described) {
   var asked = at.lon + "," + at.lat + "," + at.accuracy_m;
   var precision = at.accuracy_m > 200 ? "area" : at.accuracy_m > 50 && walk.precision === "exact" ? "street" : walk.precision;
-  if (described.asked === asked || Date.now() - described.askedAt < LOOK_MS) {
+  // The map shows each step. The address may lag behind it, unless somebody may have to find her.
+  var isAtLeisure = described.text && walk.state === "active" && !tone() && metresBetween(at, described.at) < SAME_PLACE_M;
+  if (described.asked === asked || Date.now() - described.askedAt < (isAtLeisure ? CALM_MS : LOOK_MS)) {
     return;
   }
   described.askedAt = Date.now();
+  described.at = at;
   var body = JSON.stringify({ lon: at.lon, lat: at.lat, language: locale.slice(0, 2), precision: precision });
   send("POST", "rpc/place_at", { "Content-Type": "application/json" }, body, function (status, answer) {
     // If the lookup failed, clear the address, because it belongs to an earlier position.
@@ -197,6 +215,17 @@ function show() {
   element("call-emergency").className = mood === "alarm" ? "action danger" : "action";
 }
 
+// Puts off the next poll, but no further than POLL_MS after this heartbeat.
+function takeHeartbeat() {
+  // A snapshot that was fetched just after a change may have come from a replica that lacked it.
+  var isSettled = fetchedAt > changedAt + LOOK_MS;
+  if (isSettled && !isFailing && !tone() && Date.now() - fetchedAt < CALM_MS) {
+    askedAt = Date.now();
+    clearTimeout(heartbeatTimer);
+    heartbeatTimer = setTimeout(ask, POLL_MS);
+  }
+}
+
 function take(message) {
   if (message.type === "snapshot") {
     path = path
@@ -212,7 +241,11 @@ function take(message) {
       path.push([message.lon, message.lat, message.seq]);
     }
     walk.position = message;
+  } else if (message.type === "journey_alert" && walk) {
+    changedAt = Date.now();
+    walk.alert = message.alert;
   } else if (message.type === "state" && walk) {
+    changedAt = Date.now();
     walk.state = message.state;
     walk.reason = message.reason;
     walk.eta = message.eta;
@@ -220,6 +253,9 @@ function take(message) {
       ask(); // Fetch a snapshot, because the stream's event does not include `ended_at`.
     }
   } else {
+    if (message.type === "heartbeat" && walk) {
+      takeHeartbeat();
+    }
     return;
   }
   draw();
@@ -242,7 +278,7 @@ function listen() {
   var taken = 0;
   stream = request;
   heardAt = Date.now();
-  request.open("GET", "live/events?last_seq=" + through);
+  request.open("GET", "live/events?heartbeat=" + HEARTBEAT_S + "&last_seq=" + through);
   request.setRequestHeader("Authorization", "Bearer " + token);
   request.onprogress = function () {
     var end = request.responseText.lastIndexOf("\n\n");
@@ -275,8 +311,11 @@ function listen() {
   request.send();
 }
 
-// Returns the snapshot `answer`, merged with any newer positions that the event stream delivered while the snapshot was being fetched.
-function withNewer(answer, before) {
+// Returns the snapshot `answer`, merged with any newer positions and alert that the event stream delivered while the snapshot was being fetched.
+function withNewer(answer, before, began) {
+  if (walk && changedAt >= began) {
+    answer.alert = answer.alert || walk.alert;
+  }
   if (walk && walk.position && walk.position !== before && walk.position.seq > answer.seq) {
     answer.position = walk.position;
     answer.path = answer.path.concat(
@@ -290,13 +329,15 @@ function withNewer(answer, before) {
 
 function ask() {
   var before = walk && walk.position;
-  askedAt = Date.now();
+  var began = Date.now();
+  askedAt = fetchedAt = began;
+  clearTimeout(heartbeatTimer);
   sendWithLink("GET", "live/events?once=true&last_seq=" + through, { Authorization: "Bearer " + token }, null, function (status, answer) {
     isFailing = status !== 200 && !isGone;
     if (status === 200 && answer.type === "snapshot") {
       heardAt = Date.now();
       offer(["refresh"]);
-      take(withNewer(answer, before));
+      take(withNewer(answer, before, began));
       if (!stream && !isOver()) {
         listen();
       }
@@ -331,7 +372,6 @@ if (token) {
   ask();
   show();
   setInterval(look, LOOK_MS);
-  // The page polls even while the stream is open, in case the stream misses an SOS.
   keepPolling(ask, isOver);
 } else {
   put("outcome", words.incomplete);

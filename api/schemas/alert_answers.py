@@ -261,6 +261,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
                     contacts=list_of(record(contact_id=ID, name=TEXT)),
                 )
             ),
+            removal_needs_code=FLAG,
         ),
         "warning_by_link": record(**_WARNING),
         "record_points_by_link": ref("AlertPoints"),

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import math
 import time
 from collections import deque
 from typing import Any
@@ -12,7 +13,7 @@ from starlette.types import Receive, Scope, Send
 
 from api.callers.tokens import invalid
 from api.http.responses import response
-from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError
+from api.shared.errors import JSON, NOSNIFF, PRIVATE, RequestError, unavailable
 from api.streams import codes
 from api.streams.access import Guest
 from api.streams.codes import ClosedError
@@ -21,6 +22,7 @@ from api.streams.fan_out import FanOut
 from api.streams.metrics import CLOSED, CONNECTIONS
 
 _STATUSES = {codes.BAD_TOKEN: 401, codes.NOT_ALLOWED: 403, codes.NO_SHARE: 404}
+_HEARTBEATS = {str(seconds) for seconds in range(2, 61)}
 _HEADERS = [
     (b"content-type", b"text/event-stream; charset=utf-8"),
     PRIVATE,
@@ -32,8 +34,10 @@ _HEADERS = [
 class Events:
     """The ASGI endpoint of the event stream."""
 
-    def __init__(self, live: FanOut) -> None:
+    def __init__(self, live: FanOut, most_streams: float = math.inf) -> None:
+        """Streams beyond `most_streams` are refused, which leaves connections for calls."""
         self._live = live
+        self._most_streams = most_streams
         self._streams: set[_Stream] = set()
         CONNECTIONS.labels("events").set_function(lambda: len(self._streams))
 
@@ -54,6 +58,8 @@ class Events:
                 snapshot = await self._once(headers, params)
                 await response(200, [JSON, PRIVATE, NOSNIFF], snapshot)(scope, receive, send)
                 return
+            if len(self._streams) >= self._most_streams:
+                raise unavailable("The server has too many streams. Retry later.", "PGRST003")
             await stream.begin(headers, params)
             self._streams.add(stream)
             await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
@@ -97,13 +103,19 @@ class _Stream:
     async def begin(self, headers: dict[bytes, bytes], params: dict[str, str]) -> None:
         """Authenticate the client and subscribe. Raises RequestError or ClosedError."""
         guest = await _guest(self._live, headers)
-        last_seq = _last_seq(headers, params)
+        last_seq, heartbeat = _last_seq(headers, params), params.get("heartbeat")
+        if heartbeat is not None and heartbeat not in _HEARTBEATS:
+            raise self._live.error("SR018", "heartbeat must be from 2 to 60 seconds.")
         if not self._live.register(self, guest):
             raise ClosedError(codes.TOO_SLOW, "This link has too many watchers. Retry later.")
         self._guest = guest
-        self._subscription = await self._live.subscribe(
-            self, guest, _topic(guest, params), last_seq
-        )
+        topic = _topic(guest, params)
+        if params.get("changes") == "true":
+            self._subscription = await self._live.subscribe_to_changes(self, guest, topic)
+        else:
+            self._subscription = await self._live.subscribe(self, guest, topic, last_seq)
+        if heartbeat is not None:
+            self._live.heartbeats.add(self._subscription, int(heartbeat))
         self._limit = SLOW_LIMIT + self._size
 
     async def run(self, receive: Receive, send: Send) -> None:
@@ -128,6 +140,7 @@ class _Stream:
     def leave(self) -> None:
         """Unsubscribe, and stop counting this stream towards the connection limits."""
         if self._subscription is not None:
+            self._live.heartbeats.discard(self._subscription)
             self._live.hub.unsubscribe(self._subscription)
         self._live.unregister(self)
 

@@ -15,6 +15,7 @@ from api.rpc.publications import channel
 from api.shared.errors import RequestError
 from api.streams import codes
 from api.streams.access import Access, Guest
+from api.streams.heartbeats import Heartbeats
 from api.streams.hub import NOT_YET, Hub, Subscription, Topic, Watcher, topic_id
 from api.streams.leases import Leases
 from api.streams.ledger import Ledger
@@ -51,8 +52,10 @@ class FanOut:
         self._shares = Leases(servers, "shares", _SHARES, self._closed)
         self._walks = Leases(servers, "walks", _WALKS, self._ended)
         self.ledger = Ledger(servers, self.hub, [self._shares, self._walks])
-        self.hub.ask = self.ledger.ask
+        self.hub.ask, self.hub.expect = self.ledger.ask, self.ledger.expect
         self._subscriber = Subscriber(redis, self.hub.published, self._on_subscribed)
+        self.heartbeats = Heartbeats(self._subscriber.hears)
+        self.ledger.on_current = self.heartbeats.send_due
         self._by_subject: defaultdict[str, list[Watcher]] = defaultdict(list)
         self._guests: dict[Watcher, Guest] = {}
         self._unread: dict[Topic, None] = {}
@@ -133,6 +136,19 @@ class FanOut:
         self.hub.start_after_snapshot(subscription, newest, parsed["state_seq"])
         if guest.user_id is not None:
             self._walks.add(UUID(guest.user_id), found)
+        return subscription
+
+    async def subscribe_to_changes(
+        self, watcher: Watcher, guest: Guest, name: object
+    ) -> Subscription:
+        """Subscribe the watcher to the frame `changed` of a user's topic. Raises RequestError."""
+        kind, found, _, _ = await self._allowed(guest, name, None)
+        if kind != "user":
+            raise self.error("SR018", "Only a user:<id> topic reports changes.")
+        name = f"{kind}:{found}"
+        watcher.send(0, orjson.dumps({"type": "subscribed", "topic": name, "seq": 0}))
+        subscription = self.hub.subscribe(watcher, name, found, NOT_YET)
+        subscription.wants_changes = True
         return subscription
 
     async def fetch_snapshot(self, guest: Guest, name: object, last_seq: object) -> bytes:

@@ -33,6 +33,7 @@ Must match `core.coarse_position`.
 # Stop sending missed messages to a watcher while it has more than this many bytes buffered. A later
 # read from the database sends the rest.
 _CATCH_UP_LIMIT = 16 * 1024
+_CHANGED = orjson.dumps({"type": "changed"})
 _ALERTS, _POSITIONS, _STATES = (MESSAGES.labels(kind) for kind in ("alert", "position", "state"))
 
 
@@ -70,6 +71,8 @@ class Subscription:
     grid: float = 0.0
     alert: str | None = None
     """The cause of the walk's open alert, as the watcher last had it."""
+    wants_changes: bool = False
+    """Whether the watcher gets the frame `changed` instead of the entries of an inbox."""
 
 
 @dataclass(slots=True, eq=False)
@@ -110,6 +113,8 @@ class Hub:
         """Called when a topic loses its last watcher."""
         self.ask: Callable[[Topic], None] = lambda _: None
         """Called when the database may have messages that a topic's watchers have missed."""
+        self.expect: Callable[[Topic, float], None] = lambda _topic, _seconds: None
+        """Called when the database will have an alert for a topic in so many seconds."""
         TOPICS.set_function(lambda: len(self._topics))
 
     @property
@@ -163,6 +168,7 @@ class Hub:
         message = orjson.loads(payload)
         if not topic.is_journey:  # A user topic carries inbox entries of any type.
             self._send_inbox_entry(topic, message["seq"], payload)
+            self.report_change(topic)
             return
         match message["type"]:
             case "position":
@@ -171,9 +177,18 @@ class Hub:
                 # Do not forward this state change. Read the changes from the database instead,
                 # because an earlier one may never have reached Redis, and watchers would miss it.
                 self.ask(topic)
+            case "alert_due":
+                self.expect(topic, max(0.0, message["in_s"] or 0.0))
             case "revoked":
                 for watcher in topic.subscriptions:
                     watcher.revoked(message["share_id"])
+
+    def report_change(self, topic: Topic) -> None:
+        """Tell a person's devices that something which they show may have changed."""
+        if not topic.is_journey:
+            for subscription in topic.subscriptions.values():
+                if subscription.wants_changes:
+                    subscription.watcher.send(0, _CHANGED)
 
     def moved(self, topic: Topic, message: dict[str, Any], payload: bytes) -> None:
         """Send a position to each watcher that has not seen it or a newer one."""

@@ -7,7 +7,7 @@ therefore still arrive, up to 2 s late.
 
 import asyncio
 import logging
-from collections.abc import Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from typing import Any
 
 from api.database.servers import Servers
@@ -20,6 +20,8 @@ POLL_S = 2.0
 """Seconds between polls, which is the longest delay of an alert without Redis."""
 _TIMEOUT = 5.0
 _RETRY_S = 0.2  # Pause before retrying a failed read.
+# A worker ends a countdown a moment after it is due. Its alert is looked for after these delays.
+_EXPECTED_AFTER_S = (0.0, 0.2, 0.4, 0.7, 1.0)
 _PAGE = 100  # The maximum number of rows per topic that live.inboxes_since returns.
 _INBOXES = "select user_id, sequence, message from live.inboxes_since($1, $2)"
 _STATES = "select journey_id, seq, message::text from live.journeys_since($1, $2)"
@@ -41,6 +43,10 @@ class Ledger:
         self._unfinished: set[Topic] = set()  # A slow watcher has not taken all their messages.
         self._news = asyncio.Event()
         self._tasks: list[asyncio.Task[None]] = []
+        self._knows_changes = True
+        self._is_read_failing = False
+        self.on_current: Callable[[], Awaitable[None]] | None = None
+        """Awaited after each poll that has found out exactly what has changed."""
 
     def open(self) -> None:
         """Start polling."""
@@ -60,6 +66,11 @@ class Ledger:
         self._wanted[topic] = None
         self._news.set()
 
+    def expect(self, topic: Topic, seconds: float) -> None:
+        """Schedule reads of a topic that will have an alert in so many seconds."""
+        for delay in _EXPECTED_AFTER_S:
+            asyncio.get_running_loop().call_later(seconds + delay, self.ask, topic)
+
     async def poll(self) -> None:
         """Schedule reads of the topics that have changed, and end any access that has run out."""
         while self._unfinished:
@@ -69,6 +80,8 @@ class Ledger:
             return
         try:
             now = await self._read_changes()
+            if self.on_current and self._knows_changes and not self._is_read_failing:
+                await self.on_current()
             for leases in self._leases:
                 await leases.renew(now)
         except RequestError:
@@ -105,6 +118,10 @@ class Ledger:
             raise
         for topic in self._hub.changed(suffixes):
             self.ask(topic)
+            # While every poll reads everything, devices get no heartbeat and poll by themselves.
+            if suffixes is not None or self._knows_changes:
+                self._hub.report_change(topic)
+        self._knows_changes = suffixes is not None
         for leases in self._leases:
             leases.invalidate(suffixes)
         return float(now)
@@ -115,7 +132,9 @@ class Ledger:
             self._news.clear()
             try:
                 await self.catch_up()
+                self._is_read_failing = False
             except Exception as error:
+                self._is_read_failing = True
                 READINGS.labels("failed").inc()
                 if not isinstance(error, RequestError):
                     logger.exception(

@@ -80,6 +80,10 @@ class Subscriber:
         self._unconfirmed[channel] = 0.0
         self._subscribe(channel)
 
+    def hears(self, channel: bytes) -> bool:
+        """Return whether Redis has confirmed the subscription to the channel."""
+        return channel in self._reader_of and channel not in self._unconfirmed
+
     def leave(self, channel: bytes) -> None:
         """Unsubscribe from the channel."""
         reader = self._reader_of.pop(channel, None)

@@ -136,7 +136,8 @@ class Settings(FileSettings, BackupSettings, ProcessSettings, OwnServers, Provid
     api_connections: int = Field(
         default=4096,
         ge=1,
-        description="Clients that one API process serves at a time. Further ones get 503.",
+        description="Clients that one API process serves at a time. Further ones get 503. "
+        "Event streams may take half of them.",
     )
     live_host: str = Field(
         default="127.0.0.1", description="Address that the live gateway listens on."

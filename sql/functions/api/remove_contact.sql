@@ -6,6 +6,6 @@ select core.remove_contact(core.require_user(), contact_id, code)
 $$;
 
 comment on function api.remove_contact(uuid, text) is
-'Remove an emergency contact. Their name, address and links are deleted. If you have a cancel code and an alert is open, pass the cancel code in the argument `code`. Otherwise the change does not apply to that alert, which keeps its previous contacts until it ends.';
+'Remove an emergency contact. Their name, address and links are deleted. If who_can_see_me says `removal_needs_code`, pass your cancel code in the argument `code`. Otherwise the change does not apply to an alert that is open or can be reopened, which keeps its previous contacts.';
 alter function api.remove_contact(uuid, text) owner to saferoute_api;
 grant execute on function api.remove_contact(uuid, text) to authenticated;

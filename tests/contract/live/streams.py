@@ -36,9 +36,9 @@ class Events:
 
 
 @contextmanager
-def stream(api: Api, topic: str, headers: dict[str, str]) -> Iterator[Events]:
+def stream(api: Api, topic: str, headers: dict[str, str], **more: str) -> Iterator[Events]:
     url = f"{api.url}/live/events"
-    with httpx.stream("GET", url, params={"topic": topic}, headers=headers) as answer:
+    with httpx.stream("GET", url, params={"topic": topic, **more}, headers=headers) as answer:
         assert answer.status_code == 200
         assert answer.headers["content-type"].startswith("text/event-stream")
         yield Events(answer)

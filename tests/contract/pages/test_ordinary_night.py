@@ -279,6 +279,7 @@ async def test_another_tab_of_her_phone_follows_the_sos_too(town: Town, phone: P
     await phone.sign_in()
     await phone.page.evaluate("localStorage['saferoute.countdown'] = 0")
     other = await phone.page.context.new_page()
+    await other.route("**/live/events?*", lambda route: route.abort())  # A stream is never idle.
     await other.goto(f"{phone.url}/contacts", wait_until="networkidle")
     await phone.tap(SOS)
     await expect(phone.page.locator("#help-state")).to_have_text("We are alerting your contacts")

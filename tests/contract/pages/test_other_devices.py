@@ -76,6 +76,7 @@ async def test_another_browser_takes_part_only_after_continue_here(
 async def test_starting_another_walk_asks_about_the_first(town: Town, phone: Phone) -> None:
     somebody_agrees(town, phone.walker)
     await phone.move(*START)
+    await phone.page.route("**/live/events?*", lambda route: route.abort())
     await phone.sign_in()
     await phone.page.wait_for_load_state("networkidle")
     # Hold the page's timers, or it would find the walk by itself and leave the planner.

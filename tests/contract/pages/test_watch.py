@@ -155,17 +155,16 @@ async def test_the_status_shows_an_sos_and_then_the_end(town: Town, page: Page) 
     await expect(page.locator("#arrival")).to_contain_text("Ended at ")
 
 
-async def test_an_sos_shows_without_a_refresh(town: Town, page: Page) -> None:
+async def test_the_stream_alone_shows_an_sos(town: Town, page: Page) -> None:
     walk = town.walk()
-    await page.clock.install()
     await page.goto(town.share(walk)["link"])
     state = page.get_by_role("status")
     await expect(state).to_contain_text("has not sent a position yet.")
     town.moves(walk)
     await expect(state).to_have_text("Still walking.")
     town.call("set_alert_settings", walk, countdown_s=0)
+    await page.route(lambda url: "once=true" in url, lambda route: route.abort())
     town.call("raise_sos", walk, alert_id=walk.journey_id, journey_id=walk.journey_id)
-    await page.clock.pause_at(datetime.now(UTC) + timedelta(seconds=16))
     await expect(state).to_have_text("The walker has asked for help. Please call now.")
 
 

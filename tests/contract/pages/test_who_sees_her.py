@@ -16,20 +16,25 @@ from tests.contract.pages.steps import (
     wake,
 )
 from tests.support.console import Phone, is_in_reach
-from tests.support.served_town import Town
+from tests.support.served_town import Town, somebody_agrees
 
 NO_GPS = "Geolocation.prototype.getCurrentPosition = Geolocation.prototype.watchPosition = () => 0"
 
 
-@pytest.mark.parametrize(("path", "button"), [("contacts", "Remove"), ("safety", "Remove access")])
-async def test_a_removal_during_an_alert_asks_for_her_code(
-    town: Town, phone: Phone, path: str, button: str
+@pytest.mark.parametrize(
+    ("path", "button", "is_closed"),
+    [("contacts", "Remove", True), ("safety", "Remove access", False)],
+)
+async def test_a_removal_asks_for_her_code_while_an_alert_is_open_or_can_be_reopened(
+    town: Town, phone: Phone, path: str, button: str, is_closed: bool
 ) -> None:
     page = phone.page
     number = settle_in(town, phone.walker)
     town.call("set_alert_settings", phone.walker, cancel_code="1234")
     town.call("raise_sos", phone.walker)
     link = town.one(ALARM_LINK, number)
+    if is_closed:
+        town.one("select api.resolve_by_link(%s, news => 1)", link.partition("#")[2])
     await phone.sign_in()
     await page.goto(f"{phone.url}/{path}")
     await page.get_by_role("button", name="Remove: Mum").click()
@@ -102,6 +107,30 @@ async def test_the_bar_of_an_open_alert_fits_a_small_phone(
     await expect(page.locator("html")).to_have_attribute("lang", re.compile(f"^{language}"))
     await expect(page.locator("#alert-safe")).to_be_in_viewport(ratio=1)
     await phone.check(f"alert-bar-{language}")
+
+
+async def test_long_names_leave_the_buttons_of_an_alert_in_view(town: Town, phone: Phone) -> None:
+    page, name = (
+        phone.page,
+        "Maximiliane Friederike von Hohenzollern-Sigmaringen, my dear neighbour upstairs",
+    )
+    numbers = [somebody_agrees(town, phone.walker) for _ in range(3)]
+    town.database.execute(
+        "update core.contacts set name = %s where address = %s", [name, numbers[0]]
+    )
+    town.call("set_alert_settings", phone.walker, cancel_code="1234")
+    town.call("raise_sos", phone.walker)
+    town.one(
+        "select api.acknowledge_by_link(%s)", town.one(ALARM_LINK, numbers[0]).partition("#")[2]
+    )
+    await phone.sign_in()
+    await page.click("#alert-open")
+    await expect(page.locator("#help-state")).to_contain_text(name)
+    for width, height in ((390, 720), (320, 568)):
+        await page.set_viewport_size({"width": width, "height": height})
+        await phone.check(f"long-name-{width}")
+        for control in ("#help .call", "#cancel-code", "#help-safe"):
+            assert await is_in_reach(page.locator(control)), control
 
 
 async def test_a_reopened_alert_gets_her_positions(town: Town, phone: Phone) -> None:

@@ -54,6 +54,15 @@ def test_the_next_message_is_delivered_immediately_and_once() -> None:
     assert not asked
 
 
+def test_an_alert_that_is_due_is_read_from_the_database_and_not_forwarded() -> None:
+    hub, watcher, subscription, _ = watching(WALK)
+    expected: list[tuple[Topic, float]] = []
+    hub.expect = lambda topic, seconds: expected.append((topic, seconds))
+    publish(hub, WALK, json.dumps({"type": "alert_due", "in_s": 5}).encode())
+    assert expected == [(subscription.topic, 5)]
+    assert not watcher.told
+
+
 def test_a_gap_is_filled_from_the_database_before_later_messages() -> None:
     hub, watcher, subscription, asked = watching(PERSON)
     publish(hub, PERSON, entry(3))

@@ -11,10 +11,10 @@ import { begin, onPerson, signedIn } from "../shared/frame.js";
 import { pushPanel } from "../shared/push.js";
 import { clock, language, list, t } from "../shared/words.js";
 import { callForHelp } from "../sos/help.js";
-import { change, onRefresh, onState, refresh, state } from "../state/state.js";
+import { change, onState, pollWhileOpen, state } from "../state/state.js";
 import { invitationState, invite } from "./invite.js";
 import { showCallingCode } from "./phone.js";
-import { prepareRemoval, removalNeedsCode } from "./remove-contact.js";
+import { prepareRemoval } from "./remove-contact.js";
 import { unreachableText } from "./unreachable.js";
 
 const ARROWS = { earlier: "M6 14.5l6-6 6 6", later: "M6 9.5l6 6 6-6" };
@@ -24,6 +24,7 @@ const ARROWS = { earlier: "M6 14.5l6-6 6 6", later: "M6 9.5l6 6 6-6" };
  * invited contact can connect the invitation to their own account.
  */
 let invitation = /^#connect=([\w-]{43})$/.exec(location.hash)?.[1];
+let drawnWalkers = "";
 
 const people = () => state.allContacts ?? [];
 /** Make a change, and say why if it fails. */
@@ -64,7 +65,7 @@ function codeForm({ contact_id, name }) {
 
 async function askToRemove({ contact_id, name }) {
   const { fields, remove } = await prepareRemoval(contact_id, name);
-  const title = t(fields.length ? "remove_during_alert" : "remove_sure", { name });
+  const title = t(state.removalNeedsCode ? "remove_during_alert" : "remove_sure", { name });
   await showForm(title, fields, { label: t("remove"), action: remove });
 }
 
@@ -126,7 +127,7 @@ function whoSees() {
   const sentences = [
     alerts.length && (names.length ? t("seen_by_alert", { names: list(names) }) : t("seen_by_alerted")),
     // The server does not list those contacts, because that would show which code was entered.
-    removalNeedsCode() && t("seen_by_removed"),
+    state.removalNeedsCode && t("seen_by_removed"),
     shares.length && t("seen_by_link"),
   ];
   return sentences.filter(Boolean).join(" ") || t("seen_by_nobody");
@@ -154,7 +155,11 @@ async function showWalkers() {
     return make("li", {}, make("strong", {}, name), rowButton(t("withdraw"), name, leave));
   };
   const walkers = (await rpc("my_walkers")).filter(({ state }) => state === "accepted");
-  byId("walkers").replaceChildren(...walkers.map(row));
+  // Redraw only if something has changed, because redrawing loses the keyboard focus.
+  if (JSON.stringify(walkers) !== drawnWalkers || walkers.length !== byId("walkers").children.length) {
+    drawnWalkers = JSON.stringify(walkers);
+    byId("walkers").replaceChildren(...walkers.map(row));
+  }
   byId("relying").hidden = !walkers.length;
 }
 
@@ -203,13 +208,12 @@ const loadWalkers = () => state.person && attempt("trouble", () => showWalkers()
 
 onPerson(showPage);
 onState(["allContacts"], drawPeople);
-onState(["alerts", "shares", "isCurrent", "hasCode"], drawSeen);
+onState(["alerts", "shares", "isCurrent", "removalNeedsCode"], drawSeen);
 onState(["shares"], drawLinks);
 onState(["unreachable"], drawOwnAddresses);
+// The stream of changes does not report other people's lists of contacts.
+pollWhileOpen(() => showWalkers().catch(() => null));
 addEventListener("online", () => byId("trouble").hidden || loadWalkers());
 if (invitation) {
   signedIn(t("connect_why"));
 }
-
-// A contact may accept while this page is open.
-onRefresh((isRoutine) => isRoutine && refresh(["my_contacts"]).catch(() => null));

@@ -7,9 +7,9 @@ import { byId, dialogById, inputById, make, say } from "../shared/dom.js";
 import { onSubmit } from "../shared/forms.js";
 import { remember } from "../shared/preferences.js";
 import { has, t } from "../shared/words.js";
-import { noteChange, take } from "../state/state.js";
+import { noteChange, state, take } from "../state/state.js";
 import { accountRequest, addressArgument } from "./own-account.js";
-import { prepareRemoval, removalNeedsCode } from "./remove-contact.js";
+import { prepareRemoval } from "./remove-contact.js";
 
 const dialog = dialogById("end-dialog");
 const password = () => inputById("end-password").value;
@@ -106,7 +106,7 @@ export function askToEndAll({ items, has_password: hasPassword }, done) {
   const content = [
     hasTwoAddresses && choices("keep_address", "radio", "address"),
     of("contact").length && choices("keep_contacts", "checkbox", "contact"),
-    removalNeedsCode() && make("p", { class: "note" }, t("seen_by_removed")),
+    state.removalNeedsCode && make("p", { class: "note" }, t("seen_by_removed")),
     warnings,
   ];
   const end = async () => {

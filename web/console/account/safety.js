@@ -5,9 +5,9 @@ import { rpc, withLink } from "../shared/call.js";
 import { byId, inputById, make, say } from "../shared/dom.js";
 import { attempt, confirmed, onSubmit, rowButton } from "../shared/forms.js";
 import { begin, onPerson, signedIn } from "../shared/frame.js";
-import { clock, language, list, t } from "../shared/words.js";
+import { clock, language, list, reason, t } from "../shared/words.js";
 import { followPerson } from "../state/person.js";
-import { onState, state } from "../state/state.js";
+import { pollWhileOpen, state } from "../state/state.js";
 import { accountRequest, addressArgument } from "./own-account.js";
 import { withCallingCode } from "./phone.js";
 import { askToEnd, askToEndAll, nameOf } from "./safety-end.js";
@@ -19,6 +19,10 @@ let undoToken = /^#([\w-]{5,})/.exec(location.hash)?.[1];
 let isCodeSent = false;
 let addresses = "";
 let drawnIds = "";
+/** Requests are numbered, so that a slow answer cannot replace a newer one. */
+let requests = 0;
+let answered = 0;
+let isOutdated = false;
 
 const ids = (items) => items.map(({ id }) => id).join();
 
@@ -74,7 +78,12 @@ function drawReset({ has_code: hasCode, reset_due_at: dueAt, countdown_s: second
 }
 
 async function show() {
+  const [who, number] = [state.person, ++requests];
   const check = await rpc("safety_check");
+  if (who !== state.person || number < answered) {
+    return;
+  }
+  answered = number;
   const of = (kind) => check.items.filter((item) => item.kind === kind);
   const section = (kind) =>
     make(
@@ -106,6 +115,15 @@ async function show() {
   drawReset(check.alert_settings);
   byId("end-all").onclick = () => askToEndAll(check, (isOldPassword) => report(t(isOldPassword ? "all_done_old_password" : "all_done")));
   byId("check").hidden = false;
+}
+
+/** Lists that could not be fetched again may lack somebody, so the page must not pass them off as complete. */
+async function keepUpToDate() {
+  const error = await show().catch((error) => error);
+  if (error || isOutdated) {
+    isOutdated = Boolean(error?.isPassing);
+    say(byId("trouble"), isOutdated ? reason(error) : "");
+  }
 }
 
 /** @param {boolean} isSent */
@@ -185,7 +203,8 @@ onSubmit("add", async () => {
 });
 
 onPerson(showPage);
-onState(["shares", "allContacts"], () => state.person && !byId("check").hidden && show().catch(() => null));
+// The stream of changes does not report sessions, trackers and exports.
+pollWhileOpen(() => undoToken || keepUpToDate());
 if (undoToken) {
   attempt("trouble", showUndo);
 }

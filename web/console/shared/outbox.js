@@ -21,19 +21,19 @@ export function onSosSent(listener) {
 }
 
 /**
- * Queue a position, and resolve to whether the server confirms it in time. Older calls may still be waiting then.
+ * Queue positions. `confirmed` resolves to whether the server confirms the newest in time. Older calls may still be waiting then.
  * @param {string} journey_id
- * @param {import("./client.js").Schemas["Point"]} point
- * @returns {Promise<boolean>}
+ * @param {import("./client.js").Schemas["Point"][]} points
+ * @returns {Promise<{confirmed: Promise<boolean>}>}
  */
-export async function sendPoint(journey_id, point) {
-  const { recorded_at } = point;
+export async function sendPoints(journey_id, points) {
+  const { recorded_at } = points[points.length - 1];
   const confirmed = new Promise((resolve) => {
     unconfirmed.set(recorded_at, resolve);
     setTimeout(resolve, CONFIRM_MS, false);
   });
-  await outbox.add("record_points", { journey_id, points: [point] });
-  return confirmed.finally(() => unconfirmed.delete(recorded_at));
+  await outbox.add("record_points", { journey_id, points });
+  return { confirmed: confirmed.finally(() => unconfirmed.delete(recorded_at)) };
 }
 
 /** Store that an SOS of the service worker may have got through, for a page that is opened later without a network. */

@@ -19,6 +19,7 @@ import { onAlertOfOtherTab, onRefresh, onState, refresh, state, take, tellTabs }
 import { offerArrival } from "../walk/end-walk.js";
 import { showHelpNearby } from "../walk/nearby.js";
 import { onTracking, refreshWatch, tracking } from "../walk/tracking.js";
+import { hurryWhile, releasePositions } from "../walk/uploads.js";
 import { beginAlertPositions } from "./alert-positions.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { drawEmergencyLinks, drawTextLink } from "./emergency.js";
@@ -110,7 +111,7 @@ async function confirm(id, answer) {
 async function sendSos(call) {
   const queued = person().then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
   queuing = queued.catch(() => null);
-  queued.then(() => Promise.all([sendAfterClosing(), call.lon ?? queueOldPosition()])).catch(() => null);
+  queued.then(() => Promise.all([sendAfterClosing(), releasePositions(), call.lon ?? queueOldPosition()])).catch(() => null);
   const isFinal = (error) => error.status === 401 || (!error.isPassing && error.code?.startsWith("SR"));
   await (await queued).attempt.catch((error) => (isFinal(error) ? Promise.reject(error) : noteUnsent(call.alert_id)));
 }
@@ -309,6 +310,7 @@ function forgetPerson(isGone) {
 
 export async function beginHelp() {
   silenceWhile(isHiding);
+  hurryWhile(() => isOpen(alert));
   byId("sos").onclick = () => callForHelp();
   beginSilentButton(() => callForHelp("silent"));
   byId("alert-open").onclick = openDialog;

@@ -1,11 +1,13 @@
 // @ts-check
 // What the server knows of the person. Pages draw from `state`, and keep no copy of it.
 //
-// It follows the server when a page loads, returns or goes online, after each change in any tab, and every ten seconds. walk/tracking.js
-// and sos/help.js follow the running walk and the open alert more closely, and hear of these occasions through onRefresh.
+// It follows the server when a page loads, returns or goes online, after each change in any tab, and when the server reports a change.
+// Without such reports, it polls every ten seconds. walk/tracking.js and sos/help.js follow the running walk and the open alert more
+// closely, and hear of these occasions through onRefresh.
 
 import { api, rpc } from "../shared/call.js";
 import { recall, recallList, remember } from "../shared/preferences.js";
+import { beginListening, onChange, poll } from "./changes.js";
 import { followPerson, mayStore, onPerson, onPersonLeft, ownerId } from "./person.js";
 
 const POLL_MS = 10000;
@@ -17,6 +19,8 @@ const nothing = () => ({
   alerts: [],
   /** Her working share links. @type {any[]} */
   shares: [],
+  /** Whether the removal of a contact needs her cancel code. */
+  removalNeedsCode: false,
   /** Whether the server has answered the last request for `alerts` and `shares`, or null before the first. @type {boolean | null} */
   isCurrent: null,
   /** The answer of my_contacts. @type {any[] | null} */
@@ -36,7 +40,7 @@ const nothing = () => ({
 
 /** The API functions from which the state comes, and the fields that each answer fills. @satisfies {Record<string, (answer: any) => Partial<State>>} */
 const SOURCES = {
-  who_can_see_me: ({ alerts, shares }) => ({ alerts, shares, isCurrent: true }),
+  who_can_see_me: ({ alerts, shares, removal_needs_code }) => ({ alerts, shares, removalNeedsCode: removal_needs_code, isCurrent: true }),
   my_contacts: (/** @type {any[]} */ all) => ({
     allContacts: all,
     contacts: all
@@ -54,6 +58,8 @@ const KEPT = { contacts: recallList, invited: recall, unreachable: recallList, h
 /** @typedef {keyof typeof SOURCES} Source */
 
 const ALL = /** @type {Source[]} */ (Object.keys(SOURCES));
+/** The sources that other people and devices change while she looks on. @type {Source[]} */
+const ROUTINE = ["who_can_see_me", "my_contacts"];
 const kept = () => Object.fromEntries(Object.entries(KEPT).map(([field, read]) => [field, read(field) ?? state[field]]));
 
 export const state = nothing();
@@ -78,8 +84,16 @@ export function onState(fields, listener) {
   listener();
 }
 
-/** Call `follower` whenever the server or another tab may have news. It gets true if only time has passed. @param {(isRoutine: boolean) => unknown} follower */
+/** Call `follower` whenever the server or another tab may have news. It gets true after a poll or a reported change. @param {(isRoutine: boolean) => unknown} follower */
 export const onRefresh = (follower) => followers.push(follower);
+
+/** Keep a list up to date that only one page shows, and whose changes the stream does not report. @param {() => unknown} ask */
+export function pollWhileOpen(ask) {
+  const askIfSeen = () => state.person && !document.hidden && ask();
+  onRefresh((isRoutine) => isRoutine || askIfSeen());
+  onChange(askIfSeen);
+  setInterval(askIfSeen, POLL_MS);
+}
 
 /** Call `listener` with the alert that she has raised or ended in another tab. @param {(alert: any) => unknown} listener */
 export const onAlertOfOtherTab = (listener) => alertListeners.push(listener);
@@ -153,7 +167,7 @@ function follow(isRoutine) {
   for (const follower of followers) {
     follower(isRoutine);
   }
-  refresh(isRoutine ? ["who_can_see_me"] : ALL).catch(() => null);
+  refresh(isRoutine ? ROUTINE : ALL).catch(() => null);
 }
 
 /** A hidden tab leaves the server alone, because it catches up when it returns. @param {boolean} isRoutine */
@@ -200,6 +214,12 @@ export function beginState() {
   document.addEventListener("visibilitychange", () => document.hidden || catchUp());
   addEventListener("online", () => catchUp());
   addEventListener("offline", () => show({ isCurrent: false }));
-  setInterval(() => document.hidden || catchUp(true), POLL_MS);
+  onChange(() => catchUp(true));
+  poll(
+    POLL_MS,
+    () => document.hidden || catchUp(true),
+    () => state.isCurrent === true && !state.alerts.length,
+  );
+  beginListening();
   followPerson();
 }

@@ -14,6 +14,7 @@ import { read, remove } from "../shared/store.js";
 import { distance, reason, t } from "../shared/words.js";
 import { refresh, state } from "../state/state.js";
 import { endWalk, refreshWatch, restoreWalk, tracking } from "./tracking.js";
+import { releasePositions } from "./uploads.js";
 
 /** If the phone sees itself this near, her tap is no mistake, even if the server's last position is older. */
 const NEAR_M = 60;
@@ -137,7 +138,8 @@ export async function askToEndWalk(arrived) {
     return true;
   }
   // The server judges by her last positions, and the codes may have been changed on another device.
-  const asked = Promise.all([refresh(["my_alert_settings"]).catch(() => null), outbox.flush().then(refreshWatch)]);
+  const sent = releasePositions().then(() => outbox.flush());
+  const asked = Promise.all([refresh(["my_alert_settings"]).catch(() => null), sent.then(refreshWatch)]);
   await Promise.race([asked, new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
   if (tracking.walk?.journey_id !== walk.journey_id) {
     return true;

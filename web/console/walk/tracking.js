@@ -8,18 +8,23 @@
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
 import { now } from "../shared/clock.js";
-import { outbox, sendPoint } from "../shared/outbox.js";
-import { isDue, noteFix, pointOf, whereAmI } from "../shared/position.js";
+import { outbox } from "../shared/outbox.js";
+import { isDue, noteFix, whereAmI } from "../shared/position.js";
 import { remember } from "../shared/preferences.js";
 import { read, remove, write } from "../shared/store.js";
 import { followAfterEnd, rpcWithCode } from "../sos/codes.js";
+import { onChange, poll } from "../state/changes.js";
 import { withoutRoute } from "../state/device.js";
 import { onPersonLeft } from "../state/person.js";
 import { onRefresh, tellTabs } from "../state/state.js";
+import { announce, isCalm, ownWalk, tracking } from "./current-walk.js";
 import { deadlineOf } from "./due.js";
 import { keepScreenOn } from "./screen.js";
 import { finishSetUp } from "./set-up.js";
+import { releasePositions, sendPosition } from "./uploads.js";
 import { isOutdated, walkOf } from "./watched-walk.js";
+
+export { onTracking, ownWalk, tracking } from "./current-walk.js";
 
 /** @typedef {"screen" | "tracker" | "time"} WatchBy */
 /** @typedef {{lon: number, lat: number, name: string}} Place */
@@ -50,36 +55,6 @@ const FLUSH_MS = 2000;
 /** A page that wakes up holds its positions back for at most this long, to learn whether another device has taken over. */
 const RESUME_MS = 2000;
 
-export const tracking = {
-  /** @type {Walk | null} */
-  walk: null,
-  /** The last response of my_watch. @type {any} */
-  watch: null,
-  /** The error of the last my_watch call, or null. @type {any} */
-  failure: null,
-  /** Whether the call that starts the watch is still in the outbox. */
-  isUnconfirmed: false,
-  /** A new deadline that is still in the outbox, or "". */
-  queuedDeadline: "",
-  isLocationDenied: false,
-  /**
-   * The time of the newest accurate position that the server has accepted from this page. It is tracked here because `my_watch` can lag
-   * behind by up to 15 s.
-   */
-  deliveredAt: 0,
-  /** The time of the newest position that a tracker app has added to a walk. */
-  trackedAt: 0,
-  /** The alert that she has just ended. The watch takes some seconds to follow. */
-  endedAlertId: "",
-  /**
-   * The walk that has just ended. With `isUnwatched`, only its watch has, because somebody else has closed the alarm.
-   * @type {{journey_id: string, isElsewhere?: boolean, at: number, wasWatched: boolean, isUnwatched: boolean} | null}
-   */
-  ended: null,
-};
-
-/** @type {(() => unknown)[]} */
-const listeners = [];
 /** @type {number | null} */
 let sensor = null;
 /** @type {import("../shared/position.js").Fix | null} */
@@ -93,18 +68,6 @@ let resuming;
 let settingUp;
 /** The ids of the walks that this page has ended. A slow response may still list them as running. */
 const endedIds = new Set();
-
-/** Return the walk for which this device sends positions, or null. */
-export const ownWalk = () => (tracking.walk?.isElsewhere ? null : tracking.walk);
-
-/** Call `listener` whenever the walk, its watch or the position changes. @param {() => unknown} listener */
-export const onTracking = (listener) => listeners.push(listener);
-
-function announce() {
-  for (const listener of listeners) {
-    listener();
-  }
-}
 
 /**
  * Call an API function that changes the current walk's watch, and store the updated watch that it returns.
@@ -167,7 +130,7 @@ async function record(fix) {
   if (!(await person())) {
     return;
   }
-  if ((await sendPoint(walk.journey_id, await pointOf(fix))) && fix.accuracy <= GOOD_ACCURACY_M) {
+  if ((await sendPosition(walk.journey_id, fix)) && fix.accuracy <= GOOD_ACCURACY_M) {
     tracking.deliveredAt = Math.max(tracking.deliveredAt, fix.at);
     announce();
   }
@@ -255,6 +218,15 @@ export async function refreshWatch() {
   }
 }
 
+async function pollWatch() {
+  if (!isPolling) {
+    isPolling = true;
+    await refreshWatch().finally(() => {
+      isPolling = false;
+    });
+  }
+}
+
 /** @param {Walk | null} walk @param {any} watch */
 function follow(walk, watch = null) {
   Object.assign(tracking, { walk, watch, failure: null, isUnconfirmed: false, queuedDeadline: "", deliveredAt: 0, trackedAt: 0 });
@@ -325,6 +297,7 @@ export async function findWalkElsewhere() {
 export async function endWalk(arrived, code, walk = tracking.walk) {
   const given = { journey_id: walk?.journey_id ?? "", ended_at: new Date(now()).toISOString(), arrived, code };
   let isSent = false;
+  await releasePositions();
   if (code) {
     // Send the last positions first, because older ones may contradict the arrival.
     await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, FLUSH_MS))]);
@@ -381,14 +354,11 @@ export function beginTracking() {
   });
   onRefresh((isRoutine) => (isRoutine && tracking.walk) || resume());
   navigator.serviceWorker?.addEventListener("message", refreshWatch);
-  setInterval(async () => {
-    if (!isPolling) {
-      isPolling = true;
-      await refreshWatch().finally(() => {
-        isPolling = false;
-      });
-    }
-  }, POLL_MS);
+  onChange(refreshWatch);
+  // The stream does not report a tracker's positions.
+  poll(POLL_MS, pollWatch, () => isCalm() && tracking.walk?.watchBy !== "tracker");
+  // Ages and reminders change with time alone.
+  setInterval(() => tracking.walk && announce(), POLL_MS);
   setInterval(async () => {
     const isQuiet = ownWalk() && !tracking.isLocationDenied && now() - (lastSent?.at ?? 0) > HEARTBEAT_MS;
     const fix = isQuiet && (await whereAmI());

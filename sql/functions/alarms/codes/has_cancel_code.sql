@@ -11,4 +11,4 @@ $$;
 
 comment on function core.has_cancel_code(uuid) is
 'Returns whether a walker has a cancel code, so that no reply can end her walk or her alarm.';
-grant execute on function core.has_cancel_code(uuid) to saferoute_tasks;
+grant execute on function core.has_cancel_code(uuid) to saferoute_api, saferoute_tasks;

@@ -4,10 +4,10 @@ set search_path = core, public, pg_temp
 as $$
 begin
     perform core.hold_contacts(p_user_id);
-    -- With a code, the call also completes an earlier removal that an open alert has held back. Such a contact is no
+    -- With a code, the call also completes an earlier removal that an unsettled alert has held back. Such a contact is no
     -- longer in core.contacts, and the response must not depend on which code it was.
     if p_code is null or exists (select from core.contacts as c where c.contact_id = p_contact_id and c.user_id = p_user_id)
-        or not core.shows_open_alert(p_user_id, null)
+        or not exists (select from core.shown_unsettled_alerts as a where a.user_id = p_user_id and not a.is_drill)
     then
         perform core.record_consent(core.own_contact(p_user_id, p_contact_id), 'removed', null);
         delete from core.contacts as c where c.contact_id = p_contact_id;

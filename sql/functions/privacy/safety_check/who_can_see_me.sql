@@ -24,7 +24,8 @@ select json_build_object(
         ) order by a.raised_at desc), '[]')
         from core.shown_open_alerts as a
         where a.user_id = p_user_id and not a.is_silent
-    )
+    ),
+    'removal_needs_code', core.removal_needs_code(p_user_id)
 )
 $$;
 comment on function core.who_can_see_me(uuid) is

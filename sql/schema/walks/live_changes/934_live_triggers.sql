@@ -29,6 +29,31 @@ create or replace trigger _700_note_live_change
 after delete on core.live_changes referencing old table as old_rows
 for each statement execute function live.tg_live_changes__note_deletion();
 
+-- A walker's own devices ask again after these changes and after each entry of her inbox. None of them may depend on a
+-- hidden alert. They do not show the estimated arrival.
+create or replace trigger _710_note_walkers_change
+after insert on core.journey_events
+for each row when (new.reason is distinct from 'estimate') execute function live.tg_walkers__note_change();
+
+create or replace trigger _710_note_walkers_change
+after insert or delete or update of name, address, state, priority on core.contacts
+for each row execute function live.tg_walkers__note_change();
+
+create or replace trigger _710_note_walkers_change
+after insert or update of expires_at, revoked_at on core.journey_shares
+for each row execute function live.tg_walkers__note_change();
+
+create or replace trigger _710_note_walkers_change
+after update of erasing_since on core.journeys
+for each row execute function live.tg_walkers__note_change();
+
+create or replace trigger _720_publish
+after insert or update of state, cause on core.alerts
+for each row when (
+    new.journey_id is not null and new.state in ('countdown', 'active')
+    and new.shown_ended_at is null and not new.is_silent and not new.is_drill
+) execute function core.tg_alerts__publish();
+
 -- Fire also under session_replication_role = replica.
 alter table core.journeys enable always trigger _700_note_live_change;
 alter table core.watches enable always trigger _700_note_live_change;
