@@ -22,7 +22,7 @@ from tests.support.ports import free_port
 FIRST, WARM = "first SOS", "warm SOS"
 RESPONSE = "response ms"
 _WORKER_POLLS = """
-select exists (select from pg_stat_activity where usename = 'worker' and query ~ 'pgmq.read')
+select exists (select from pg_stat_activity where usename = 'worker' and query ~ 'wait_for_task')
 """
 _IS_SENDING = """
 select exists (select from core.alert_deliveries where state = 'queued')

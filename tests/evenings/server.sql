@@ -54,7 +54,7 @@ begin
         end loop;
     end if;
     perform tasks.escalate() where exists (select from core.owed_messages where due_at <= now());
-    perform core.assign_slots(s) from core.senders as s where s.free_at < now() + interval '1 second';
+    perform core.assign_slots(s) from core.senders as s where core.sender_free_at(s) < now() + interval '1 second';
     -- The order is fixed, so that a story always plays in the same way.
     for v_id in
         select d.delivery_id from core.sendable_deliveries as d inner join core.alerts as a using (alert_id)

@@ -67,6 +67,8 @@ class Message:
     """True if an earlier attempt may have reached a provider."""
     is_urgent: bool = False
     """True for calls for help and warnings, but not for the news that an alert has ended."""
+    is_call: bool = False
+    """True if it tells of a person's own call for help, which goes before all other messages."""
     has_fallback: bool = False
     """True if another provider is tried should this one fail."""
     sender_name: str | None = None

@@ -51,6 +51,7 @@ class GatewaySms:
             self._alarms if message.is_alarm else self._others,
             within_s=within_s,
             is_alarm=message.is_alarm,
+            is_call=message.is_call,
             max_wait_s=_ALERT_WAIT_S if message.is_alarm else 0,
             may_be_trial=not message.is_hurried,
         ):

@@ -30,7 +30,7 @@ _FOLLOW_S = 0.2
 would claim more messages than it can send within their leases.
 """
 _AT_ONCE = 16
-"""The number of threads per slow channel in each process.
+"""The number of threads per slow channel in each process. Calls for help have as many of their own.
 
 If all are busy, further messages wait in memory, and their leases keep being renewed.
 """
@@ -53,7 +53,8 @@ def start(
     running: list[Future[None]] = []
     for claim, work in attempts:
         if claim["channel"] not in _PROMPT:
-            _ATTEMPTS.add(claim["channel"], UUID(claim["claim_id"]), work)
+            pool = claim["channel"] + ("-calls" if claim.get("is_call") else "")
+            _ATTEMPTS.add(pool, UUID(claim["claim_id"]), work)
         elif started := _ATTEMPTS.start_now(partial(work, begun)):
             running.append(started)
     wait(running, _FOLLOW_S)
@@ -77,14 +78,14 @@ class _Attempts:
         running.add_done_callback(lambda _: self._free.release())
         return running
 
-    def add(self, channel: str, claim_id: UUID, work: Callable[[float], None]) -> None:
+    def add(self, pool: str, claim_id: UUID, work: Callable[[float], None]) -> None:
         with self._lock:
             self._claims.add(claim_id)
             if not self._slow:
                 threading.Thread(target=self._renew_leases, name="claims", daemon=True).start()
-            if channel not in self._slow:
-                self._slow[channel] = ThreadPoolExecutor(_AT_ONCE, thread_name_prefix=channel)
-        self._slow[channel].submit(self._do, claim_id, work)
+            if pool not in self._slow:
+                self._slow[pool] = ThreadPoolExecutor(_AT_ONCE, thread_name_prefix=pool)
+        self._slow[pool].submit(self._do, claim_id, work)
 
     def finish(self) -> None:
         for pool in (self._prompt, *self._slow.values()):

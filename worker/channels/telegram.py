@@ -54,7 +54,13 @@ class Telegram:
         if label := message.keys.get("button"):
             button = {"text": label, "callback_data": message.idempotency_key}
             content["reply_markup"] = {"inline_keyboard": [[button]]}
-        with turn(_SERVICE, within_s=TOTAL_S, is_alarm=message.is_alarm, max_wait_s=1):
+        with turn(
+            _SERVICE,
+            within_s=TOTAL_S,
+            is_alarm=message.is_alarm,
+            is_call=message.is_call,
+            max_wait_s=1,
+        ):
             self._call("sendMessage", **content)
         # Telegram numbers messages within each chat, and sends no receipts.
         return Sent(PROVIDER, message.idempotency_key)

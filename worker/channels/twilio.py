@@ -133,7 +133,12 @@ class Account:
     def _make(
         self, resource: str, message: Message, form: Mapping[str, Any], sender: str, within_s: float
     ) -> str:
-        with self._turn(within_s, is_alarm=message.is_alarm, may_be_trial=not message.is_hurried):
+        with self._turn(
+            within_s,
+            is_alarm=message.is_alarm,
+            is_call=message.is_call,
+            may_be_trial=not message.is_hurried,
+        ):
             if not message.is_alarm and sender == self._alerts and not _is_short_code(sender):
                 _keep_number_free(parts_of(message.text))
             answer = self._outgoing.request(
@@ -175,6 +180,7 @@ class Account:
         with self._turn(
             _FIND_S,
             is_alarm=message.is_alarm,
+            is_call=message.is_call,
             is_read_only=True,
             may_be_trial=not message.is_hurried,
         ):
@@ -244,6 +250,7 @@ class Account:
         within_s: float,
         *,
         is_alarm: bool,
+        is_call: bool = False,
         is_read_only: bool = False,
         may_be_trial: bool = True,
     ) -> AbstractContextManager[None]:
@@ -251,6 +258,7 @@ class Account:
             self._alarms if is_alarm else self._others,
             within_s=within_s,
             is_alarm=is_alarm,
+            is_call=is_call,
             is_read_only=is_read_only,
             max_wait_s=_ALERT_WAIT_S if is_alarm else 0,
             may_be_trial=may_be_trial,

@@ -25,4 +25,7 @@ def forward_tasks() -> None:
         for message in database.queued(queue, _AT_ONCE):
             arguments, *_ = json.loads(base64.b64decode(message["body"]))
             headers: dict[str, Any] = message["headers"]
-            app.send_task(headers["task"], arguments, task_id=headers["id"], queue=queue)
+            priority = message["properties"]["priority"]
+            app.send_task(
+                headers["task"], arguments, task_id=headers["id"], queue=queue, priority=priority
+            )

@@ -113,7 +113,7 @@ def _run_each(*steps: Callable[[], object]) -> None:
 
 
 def _requeue_lost_tasks() -> None:
-    # The search pauses while this many tasks wait, so a message whose worker died may be sent last.
+    # While this many tasks wait, only calls for help get another one.
     database.call("nudge", _AT_ONCE)
 
 
@@ -189,11 +189,8 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
         elif isinstance(error, DeadAddressError):
             database.call_retrying("note_dead_address", claim["idempotency_key"])
     else:
-        # For a message about an alert, pass the number of SMS parts, because its cost is charged to
-        # the budget only when it has been sent. Other messages were charged when they were queued.
-        parts = [parts_of(message.text)] if "delivery_id" in claim else []
         noted = database.call_retrying(
-            sent, claim["claim_id"], found.provider, found.provider_id, *parts
+            sent, claim["claim_id"], found.provider, found.provider_id, parts_of(message.text)
         )
     if not noted:
         _LOG.warning(
@@ -256,4 +253,5 @@ def _message(claim: Mapping[str, Any]) -> Message:
         claim_id=claim["claim_id"],
         is_retry=claim["attempts"] > 1,
         is_urgent=bool(claim.get("event")) and claim.get("kind") not in _ENDINGS,
+        is_call=claim.get("is_call", False),
     )

@@ -29,6 +29,10 @@ _ALARM_TURN_TIMEOUT_S = 0.5
 
 After this time, the alarm is sent without checking the rate limit or the circuit breaker.
 """
+_CALL_WAIT_S = 1.1
+"""How much longer than other alarms a call for help may wait for a turn. That is more than the
+window of a provider's rate limit, so the others can never have taken every turn within its reach.
+"""
 _LARGEST_BURST = 100
 """The largest burst that `Service.of_quota` allows. It is capped because the database stores one
 timestamp for each call in a burst.
@@ -74,6 +78,7 @@ def turn(
     *,
     within_s: float,
     is_alarm: bool = False,
+    is_call: bool = False,
     is_read_only: bool = False,
     cost: int = 1,
     max_wait_s: float = 0,
@@ -85,6 +90,7 @@ def turn(
       account: the unit with its own limits and breaker, such as a model or a webhook's host.
       within_s: the call's deadline, which the caller must enforce.
       is_alarm: alarms have their own quota, and are sent even if the database is down.
+      is_call: it sends a person's call for help, which gets a turn before the other alarms.
       is_read_only: the call only reads. It neither opens nor closes the breaker, because a provider
         may list messages while it accepts none, or the reverse.
       cost: how many calls this one counts as.
@@ -97,6 +103,8 @@ def turn(
     `is_limit`. A HeldBackError from the body means that no call was made. Any other exception,
     including TakenLaterError, shows that the service is up.
     """
+    if is_call:
+        max_wait_s += _CALL_WAIT_S
     given = _begin(service, account, within_s, is_alarm, cost, max_wait_s)
     if (refused := given.get("refused")) is not None:
         raise HeldBackError(_REASONS[refused].format(service.name), given["retry_after_s"])

@@ -12,10 +12,11 @@ from typing import Any
 import psycopg
 from kombu.transport import pgmq
 from pgmq import Message, PGMQueue
+from psycopg import sql
 from psycopg_pool import ConnectionPool
 
 from common.settings import sessions
-from worker.runtime.schedule import LIFETIME
+from worker.runtime.schedule import CALL, LIFETIME, TIMED
 
 _CONNECTIONS = 3
 """The pool size. One connection is busy polling for tasks, for up to a second per query. The other
@@ -25,6 +26,34 @@ _CONNECT_TIMEOUT_S = 5
 """Connection timeout. When it expires, the consumer restarts and retries indefinitely."""
 _OVERRUN_S = 2
 """How much longer than asked a wait for tasks may last before it is cancelled."""
+_TAKE = """
+with lone_call as (
+    select count(*) = 1 as is_leaving from pgmq.{table}
+    where message #> '{{properties,priority}}' = '{call}'
+        and (vt <= now() or last_read_at between now() - interval '1 second' and now())
+),
+chosen as (
+    select msg_id from pgmq.{table}
+    where vt <= clock_timestamp() and message #> '{{properties,priority}}'
+        <= (select case when is_leaving then '{timed}'::jsonb else '9' end from lone_call)
+    order by message #> '{{properties,priority}}', msg_id
+    limit %(most)s
+    for update skip locked
+),
+taken as (
+    update pgmq.{table} as q
+    set last_read_at = clock_timestamp(), vt = clock_timestamp() + %(hidden_for)s,
+        read_ct = read_ct + 1
+    where msg_id = any(array(select msg_id from chosen))
+    returning msg_id, read_ct, enqueued_at, last_read_at, vt, message, headers
+)
+select * from taken order by message #> '{{properties,priority}}', msg_id
+"""
+"""Takes tasks by priority, which pgmq.read cannot.
+
+While a call for help is being sent, the usual tasks wait for up to a second, or the other threads
+would reach the provider first. They do not wait for several calls, which could then starve them.
+"""
 
 
 def _cancel(connection: psycopg.Connection[Any]) -> None:
@@ -60,13 +89,14 @@ class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
         *_: Any,
         **__: Any,
     ) -> list[Message]:
-        """Wait for tasks, and then take up to `qty` of them for `vt` seconds.
+        """Wait for tasks, and then take the `qty` most urgent ones for `vt` seconds.
 
         These are two statements, because the wait outlives a killed worker by up to a second, and
         must not hide a new task from the other workers.
         """
         assert self.pool is not None
         times = timedelta(seconds=max_poll_seconds), timedelta(milliseconds=poll_interval_ms)
+        hidden_for = timedelta(seconds=vt or self.vt)
         with self.pool.connection() as connection:
             # pg_sleep and statement_timeout go by the database's time of day. If that is set back,
             # only a cancellation from outside ends the wait.
@@ -78,9 +108,11 @@ class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
             finally:
                 deadline.cancel()
                 deadline.join()  # A cancellation that is under way must not hit the next statement.
-            found = self.read_batch(queue, vt, qty, conn=connection)
+            take = sql.SQL(_TAKE).format(table=sql.Identifier(f"q_{queue}"), call=CALL, timed=TIMED)
+            rows = connection.execute(take, {"most": qty, "hidden_for": hidden_for})
+            found = [Message(*row) for row in rows]
         for task in found:
-            _expire_by_own_clock(task, timedelta(seconds=vt or self.vt))
+            _expire_by_own_clock(task, hidden_for)
         return found
 
     def delete(self, queue: str, msg_id: int, conn: Any = None) -> bool:

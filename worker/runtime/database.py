@@ -73,9 +73,16 @@ idempotent.
 
 
 def queued(queue: str, limit: int) -> list[dict[str, Any]]:
-    """Remove up to `limit` tasks from a PostgreSQL queue, and return them."""
+    """Remove the `limit` most urgent tasks from a PostgreSQL queue, and return them."""
+    statement = sql.SQL(
+        "with taken as (delete from pgmq.{table} where msg_id = any(array("
+        " select msg_id from pgmq.{table} where vt <= clock_timestamp()"
+        " order by message #> '{{properties,priority}}', msg_id limit %s for update skip locked"
+        ")) returning msg_id, message)"
+        " select message from taken order by message #> '{{properties,priority}}', msg_id"
+    ).format(table=sql.Identifier(f"q_{queue}"))
     with _connection() as connection:
-        rows = connection.execute("select message from pgmq.pop(%s, %s)", [queue, limit])
+        rows = connection.execute(statement, [limit])
         return [message for (message,) in rows]
 
 

@@ -5,6 +5,8 @@ from typing import Any
 
 from celery.schedules import BaseSchedule, crontab, schedule
 
+CALL, TIMED = 0, 3
+"""The priorities of a call for help and of a scheduled task, as in `core.enqueue_task`."""
 LIFETIME = "lifetime_s"
 """The header from which the broker works out a task's expiry without trusting this host's clock."""
 
@@ -14,13 +16,13 @@ def _entry(task: str, queue: str, when: BaseSchedule, expires_s: float) -> dict[
     pile up while no worker is running.
     """
     options = {"queue": queue, "expires": expires_s, "headers": {LIFETIME: expires_s}}
-    return {"task": task, "schedule": when, "options": options}
+    return {"task": task, "schedule": when, "options": options | {"priority": TIMED}}
 
 
 _SWEEPING = schedule(timedelta(seconds=2))
 _BACKLOG_S = 600
-"""How long the periodic tasks of the alarm queue may wait behind messages. If they all expired in a
-backlog, no walk would be watched and no alert would escalate until it had cleared.
+"""How long the periodic tasks of the alarm queue may wait behind calls for help. If they all
+expired, no walk would be watched and no alert would escalate until those had been sent.
 """
 # Infrequent tasks use crontab schedules, because an interval's timer would start over at every
 # restart of Celery beat.

@@ -23,6 +23,11 @@ select relname from pg_class
 where relnamespace = 'pgmq'::regnamespace and relname = any(%s)
     and ('vacuum_truncate=off' = any(reloptions)) is not true
 """
+_WITHOUT_ORDER = """
+select name from unnest(%s::text[]) as name where to_regclass('pgmq.' || name || '_order') is null
+"""
+_ORDER = "create index {} on pgmq.{} ((message #> '{{properties,priority}}'), msg_id)"
+"""The index by which `worker.runtime.broker` takes the most urgent tasks first."""
 _WITHOUT_IDENTITY = """
 select c.relname, k.conname from pg_class as c
 left join pg_constraint as k on k.conrelid = c.oid and k.contype = 'u'
@@ -52,6 +57,9 @@ def install(connection: psycopg.Connection) -> None:
         for [name] in connection.execute(_TRUNCATED, [tables]).fetchall():
             keep = sql.SQL("alter table pgmq.{} set (vacuum_truncate = off)")
             connection.execute(keep.format(sql.Identifier(name)))
+        for [name] in connection.execute(_WITHOUT_ORDER, [tables]).fetchall():
+            names = sql.Identifier(f"{name}_order"), sql.Identifier(name)
+            connection.execute(sql.SQL(_ORDER).format(*names))
         # A published table needs a replica identity for updates and deletions. Prefer a key,
         # because PostgreSQL 18 does not accept the whole row if it has a generated column.
         for name, key in connection.execute(_WITHOUT_IDENTITY).fetchall():

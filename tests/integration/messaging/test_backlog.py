@@ -3,6 +3,7 @@
 import psycopg
 
 from tests.support import alert_calls
+from tests.support.queries import scalar
 
 BACKLOG = 2000
 COPIES = """
@@ -17,6 +18,14 @@ select
     gen_random_uuid(), alert_id, 'sms', '+442079460999', '', 'en', 1, now(), now(), %s,
     gen_random_uuid()
 from others
+"""
+WARNINGS = """
+insert into core.outbound_messages
+    (message_id, channel, address, prefix, template, language, kind, cost, not_after)
+select
+    gen_random_uuid(), 'sms', '+442079460999', '', 'pre_warning', 'en',
+    'warning', 0, now() + interval '1 hour'
+from generate_series(1, %s)
 """
 
 
@@ -56,3 +65,19 @@ def test_choosing_the_next_messages_reads_only_the_head_of_the_backlog(
     db.execute("select core.assign_slots(s) from core.senders as s")
     assert alert_calls.deliveries_read(db) - before < 200
     assert db.execute("select count(*) from core.send_slots").fetchone() == (2,)
+
+
+def test_a_sweep_judges_only_the_head_of_a_backlog_of_warnings(db: psycopg.Connection) -> None:
+    db.execute("insert into core.senders (channel, provider, per_second) values ('sms', 'acme', 1)")
+    db.execute(WARNINGS, [BACKLOG])
+    db.execute("set local role saferoute_tasks")
+    read = (
+        "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables"
+        " where relname = 'outbound_messages'"
+    )
+    before = scalar(db, read)
+    db.execute("select core.drop_outdated_messages()")
+    db.execute("select core.assign_slots(s) from core.senders as s")
+    db.execute("select ops.joins_backlog(gen_random_uuid(), null, 'sms', '+442079460123')")
+    assert scalar(db, read) - before < 400
+    assert scalar(db, "select count(*) from core.send_slots") == 3

@@ -54,7 +54,7 @@ def test_an_unsent_alert_shows_in_the_health_check_and_metrics(
     )
     code, said = check()
     assert code == 1
-    assert re.search(r"Messages about alerts are late: 1", said)
+    assert re.search(r"Messages are late: calls for help \(1\)", said)
 
     wait_until(lambda: "saferoute_deliveries_due 1.0" in page(port))
     assert 'saferoute_check_state{subject="alerts"} 2.0' in page(port)

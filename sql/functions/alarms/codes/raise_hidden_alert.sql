@@ -6,7 +6,7 @@ declare
     v_call core.alerts;
     v_read record;
 begin
-    perform core.enqueue_task('alarm', 'escalate', '[]');
+    perform core.enqueue_task('alarm', 'escalate', '[]', '0', 'call');
     perform core.apply_alert_event(a, 'called', 'walker') from core.open_duress_alerts(p_user_id) as a;
     if found then
         return;

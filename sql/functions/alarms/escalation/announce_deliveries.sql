@@ -6,7 +6,6 @@ as $$
 declare
     v_delivery core.alert_deliveries;
     v_entries core.inbox_entries[] := '{}';
-    v_waiting_id uuid;
 begin
     foreach v_delivery in array p_added loop
         if v_delivery.channel = 'live' then
@@ -14,14 +13,12 @@ begin
                 p_alert, v_delivery.recipient_id, core.event_of_kind(v_delivery.kind),
                 jsonb_build_object('from_name', v_delivery.from_name) || core.who_ended(p_alert, v_delivery.contact_id)
             );
-        else
-            v_waiting_id := v_delivery.delivery_id;
         end if;
     end loop;
-    if v_waiting_id is not null then
-        -- One task claims all due messages of the alert.
-        perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(v_waiting_id));
-    end if;
+    -- One task claims all due messages of the alert.
+    for v_delivery in select d.* from unnest(p_added) as d where d.channel <> 'live' order by d.reason <> 'call' loop
+        exit when core.wake_for_delivery(v_delivery);
+    end loop;
     -- The list is sorted, because the physical order of rows could reveal that the alert was cancelled under duress.
     perform core.append_alert_event(p_alert.alert_id, 'queued', null, jsonb_build_object(
         'kind', d.kind, 'tier', d.tier, 'deliveries', jsonb_agg(

@@ -17,7 +17,7 @@ begin
         group by a.alert_id
         -- After an outage, many regular runs follow each other at once.
         having bool_or(o.kind <> 'repeat') or (select core.has_room_for_repeats())
-        order by is_repeat, min(o.due_at)
+        order by is_repeat, not (a.call_news > 0 or a.is_duress), min(o.due_at)
     loop
         v_until := coalesce(v_until, clock_timestamp() + p_time_limit);
         if v_alerts = p_limit or v_alerts > 0 and clock_timestamp() > v_until then
@@ -49,7 +49,7 @@ $$;
 
 comment on function core.escalate(integer, interval) is
 'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. It begins no further alert '
-'after p_time_limit, because its walkers stay locked until the commit. Repeats come last. If anything else is left, '
-'it queues another task. Repeated or concurrent runs never notify anyone twice. An alert that raises an error is '
-'logged and stays due, and the others go on.';
+'after p_time_limit, because its walkers stay locked until the commit. Calls for help come first, and repeats last. '
+'If anything else is left, it queues another task. Repeated or concurrent runs never notify anyone twice. An alert '
+'that raises an error is logged and stays due, and the others go on.';
 grant execute on function core.escalate(integer, interval) to saferoute_tasks;

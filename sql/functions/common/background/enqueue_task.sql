@@ -1,5 +1,5 @@
 create or replace function core.enqueue_task(
-    p_queue text, p_task text, p_arguments jsonb, p_delay interval default '0'
+    p_queue text, p_task text, p_arguments jsonb, p_delay interval default '0', p_priority text default 'usual'
 ) returns void
 language plpgsql volatile parallel unsafe security invoker
 set search_path = pg_catalog, pg_temp
@@ -10,6 +10,8 @@ declare
     v_body text := json_build_array(
         p_arguments, '{}'::json, '{"callbacks": null, "errbacks": null, "chain": null, "chord": null}'::json
     );
+    -- These are priorities of Celery, and a Redis broker tells only 0, 3, 6 and 9 apart.
+    v_priority integer := case p_priority when 'call' then 0 when 'timed' then 3 else 6 end;
 begin
     -- A rollback would not give back the task's number, from which pgmq.metrics counts the tasks.
     if core.is_dry_run() then
@@ -26,7 +28,7 @@ begin
                 'retries', 0, 'eta', null, 'expires', null, 'timelimit', '[null, null]'::jsonb, 'ignore_result', true
             ),
             'properties', jsonb_build_object(
-                'correlation_id', v_id, 'reply_to', '', 'delivery_mode', 2, 'priority', 0,
+                'correlation_id', v_id, 'reply_to', '', 'delivery_mode', 2, 'priority', v_priority,
                 'delivery_tag', gen_random_uuid(), 'body_encoding', 'base64',
                 'delivery_info', jsonb_build_object('exchange', '', 'routing_key', p_queue)
             )
@@ -36,7 +38,7 @@ begin
 end
 $$;
 
-comment on function core.enqueue_task(text, text, jsonb, interval) is
-'Queues a Celery task in the queue alarm, default or bulk. A worker runs p_task with p_arguments (a JSON array) after this transaction has committed and p_delay has passed. The broker may lose the task, so work that must happen also needs a table row from which a periodic task can queue it again.';
-grant execute on function core.enqueue_task(text, text, jsonb, interval)
+comment on function core.enqueue_task(text, text, jsonb, interval, text) is
+'Queues a Celery task in the queue alarm, default or bulk. A worker runs p_task with p_arguments (a JSON array) after this transaction has committed and p_delay has passed. Workers take tasks by p_priority: first "call", which carries a person''s call for help, then "timed", which has a slot or a schedule to keep, and then "usual". The broker may lose the task, so work that must happen also needs a table row from which a periodic task can queue it again.';
+grant execute on function core.enqueue_task(text, text, jsonb, interval, text)
 to saferoute_api, saferoute_auth, saferoute_tasks;

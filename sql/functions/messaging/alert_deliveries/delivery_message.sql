@@ -24,7 +24,7 @@ begin
         'provider', p_delivery.provider, 'provider_id', p_delivery.provider_id,
         'channel', p_delivery.channel, 'address', coalesce(v_keys ->> 'chat', p_delivery.address),
         'keys', v_keys - 'chat', 'language', p_delivery.language, 'kind', p_delivery.kind, 'tier', p_delivery.tier,
-        'traceparent', p_alert.traceparent, 'queued_at', v_queued_at,
+        'traceparent', p_alert.traceparent, 'queued_at', v_queued_at, 'is_call', p_delivery.reason = 'call',
         'waited_s', greatest(0, extract(epoch from now() - greatest(v_queued_at, p_delivery.next_attempt_at))),
         'template', v_template,
         'text', core.message_text(

@@ -8,7 +8,7 @@ begin
     from core.sendable_deliveries as d
     where (d.claimed_until is null or d.claimed_until <= clock_timestamp())
         and d.next_attempt_at < coalesce(p_before, 'infinity')
-        and core.has_turn(core.sender_for(d.delivery_id, d.channel, d.address), d.delivery_id)
+        and not exists (select from core.awaited_sender(d.delivery_id, d.channel, d.address))
     order by d.next_attempt_at
     limit p_limit;
 end

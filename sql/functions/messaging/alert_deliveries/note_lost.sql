@@ -59,8 +59,7 @@ begin
         claim_id = null, claimed_until = null, sent_at = null, acknowledged_at = null
     from core.delivery_policies as p
     where d.delivery_id = p_delivery.delivery_id and p.channel = d.channel;
-    perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(p_delivery.delivery_id), v_wait)
-    where v_wait is not null;
+    perform core.wake_for_delivery(p_delivery, v_wait) where v_wait is not null;
     -- An answer without a count was taken to cover this message.
     update core.alert_recipients as r set
         answered_news = least(r.answered_news, core.news_sent_to(r.alert_id, r.contact_id))

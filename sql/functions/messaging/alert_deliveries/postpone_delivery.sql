@@ -20,17 +20,18 @@ begin
         if not p_asks_sender or core.is_dry_run() then
             return false;
         end if;
-        v_sender := core.sender_for(p_delivery.delivery_id, p_delivery.channel, p_delivery.address);
+        select s.* into v_sender
+        from core.sender_for(p_delivery.delivery_id, p_delivery.channel, p_delivery.address) as s;
         v_until := core.next_trial_at(v_sender.provider);
         if v_until is null and core.is_lone_call(v_sender, p_delivery) then
             return false;
         elsif v_until is null then
-            return not core.take_turn(v_sender, p_delivery.delivery_id);
+            return not core.take_turn(
+                p_delivery.delivery_id, p_delivery.channel, p_delivery.address, p_delivery.reason = 'call'
+            );
         end if;
         v_error := v_sender.provider || ' is down';
-        perform core.enqueue_task(
-            'alarm', 'deliver', jsonb_build_array(p_delivery.delivery_id), v_until - clock_timestamp()
-        );
+        perform core.wake_for_delivery(p_delivery, v_until - clock_timestamp());
     end if;
     update core.alert_deliveries as d set next_attempt_at = v_until, error = coalesce(v_error, d.error)
     where d.delivery_id = p_delivery.delivery_id;

@@ -27,7 +27,7 @@ begin
         return false;
     end if;
     delete from core.delivery_providers as p where p.delivery_id = p_delivery_id;
-    perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(p_delivery_id));
+    perform core.wake_for_delivery(v_delivery);
     perform core.append_alert_event(v_delivery.alert_id, 'replayed', p_delivery_id, jsonb_build_object('channel', v_delivery.channel));
     return true;
 end

@@ -32,7 +32,7 @@ begin
             )
         returning d.* into v_delivery;
         if found then
-            perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(v_delivery.delivery_id));
+            perform core.wake_for_delivery(v_delivery);
             perform core.append_alert_event(v_delivery.alert_id, 'failed', v_delivery.delivery_id, jsonb_build_object(
                 'channel', v_delivery.channel, 'provider', v_delivery.provider, 'error', v_delivery.error, 'final', false
             ));

@@ -27,7 +27,7 @@ begin
         next_attempt_at = case when v_is_dead then d.next_attempt_at else clock_timestamp() + v_wait end
     where d.delivery_id = p_delivery.delivery_id;
     if not v_is_dead then
-        perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(p_delivery.delivery_id), v_wait);
+        perform core.wake_for_delivery(p_delivery, v_wait);
     end if;
     perform core.schedule_review(p_delivery.alert_id, clock_timestamp());
     return v_is_dead;

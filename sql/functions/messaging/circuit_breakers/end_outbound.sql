@@ -4,6 +4,8 @@ create or replace function tasks.end_outbound(
 ) returns void
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
+-- An operator may be deleting the service's row. An alert is then sent without the circuit breaker.
+set lock_timeout = '400 ms'
 as $$
 declare
     v_most_failures constant integer := 5;

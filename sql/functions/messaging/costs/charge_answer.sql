@@ -5,10 +5,10 @@ as $$
 declare
     v_country text;
     v_parts integer;
-    v_sender constant core.senders := core.sender_for(null, 'sms', p_number);
+    v_sender constant core.senders := (select s from core.sender_for(null, 'sms', p_number) as s);
 begin
     -- An answer joins the provider's queue at once. In a crowd, our thanks would take a third of the sender's time.
-    if p_answer::jsonb @> '{"result": "acknowledged", "drill": false}' and v_sender.free_at > clock_timestamp() then
+    if p_answer::jsonb @> '{"result": "acknowledged", "drill": false}' and core.sender_free_at(v_sender) > clock_timestamp() then
         perform core.enqueue_message(
             null, 'sms', p_number, 'reply_acknowledged', p_answer ->> 'language', jsonb_build_object(
                 'from_name', p_answer -> 'from_name', 'event', '{"type": "answer"}'::jsonb,

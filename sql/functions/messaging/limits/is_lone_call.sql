@@ -8,7 +8,7 @@ declare
     c_longest_queue constant interval := '10 seconds';
 begin
     if p_delivery.reason <> 'call' or p_sender.calls_at_once is not null
-        or p_sender.free_at > clock_timestamp() + c_longest_queue then
+        or core.sender_free_at(p_sender) > clock_timestamp() + c_longest_queue then
         return false;
     end if;
     return not exists (

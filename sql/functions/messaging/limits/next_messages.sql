@@ -1,4 +1,4 @@
-create or replace function core.next_messages(p_sender core.senders)
+create or replace function core.next_messages(p_sender core.senders, p_is_code_due boolean)
 returns table (message_id uuid, task text, queue text, parts integer, urgency integer, is_code boolean)
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -22,7 +22,10 @@ begin
                 -- Without coalesce, the planner could choose the index of all queued deliveries.
                 and coalesce(greatest(d.next_attempt_at, d.claimed_until) <= clock_timestamp(), false)
                 and (select core.is_sendable(a, d) from core.alerts as a where a.alert_id = d.alert_id)
-                and core.needs_slot(p_sender, d.delivery_id, d.address)
+                and (
+                    select a.provider = p_sender.provider and not a.has_slot
+                    from core.awaited_sender(d.delivery_id, d.channel, d.address) as a
+                )
             order by d.turn, d.next_attempt_at
             limit v_most
         ) as h
@@ -30,19 +33,19 @@ begin
             select l.* from core.backlog as l where l.message_id = h.delivery_id offset 0 -- noqa: AM09
         ) as b
         union all
-        select h.*
-        from (values (true), (false)) as c (is_code)
+        select b.*
+        from core.message_kinds as k
         cross join lateral (
-            select b.* from (
-                select l.* from core.backlog as l
-                where l.task = 'send_message' and l.channel = p_sender.channel and l.is_code = c.is_code
-                order by l.urgency, l.due_at
-                offset 0
-            ) as b
-            where core.needs_slot(p_sender, b.message_id, b.address)
-            order by b.urgency, b.due_at
+            select m.message_id from core.waiting_messages(p_sender.channel, k.kind) as m
+            where (
+                select a.provider = p_sender.provider and not a.has_slot
+                from core.awaited_sender(m.message_id, m.channel, m.address) as a
+            )
             limit v_most
         ) as h
+        cross join lateral (
+            select l.* from core.backlog as l where l.message_id = h.message_id offset 0 -- noqa: AM09
+        ) as b
     ),
 
     waiting as (
@@ -56,17 +59,17 @@ begin
     from waiting as w
     order by
         case
-            when w.is_code and p_sender.next_code_at <= clock_timestamp()
-                and row_number() over (partition by w.is_code order by w.due_at) = 1 then -1
+            when w.urgency = 0 then -1
+            when w.is_code and p_is_code_due and row_number() over (partition by w.is_code order by w.due_at) = 1 then 0
             -- Only one of a walker's messages can be the first word about her.
             when w.urgency = 1 and w.place > 1 then 3
             else w.urgency
         end,
-        not w.is_code, w.turns + w.place, w.due_at, w.address;
+        w.urgency = 0 and w.was_tried, not w.is_code, w.turns + w.place, w.due_at, w.address;
 end
 $$;
 
-comment on function core.next_messages(core.senders) is
+comment on function core.next_messages(core.senders, boolean) is
 'Lists the head of a sender''s backlog in the order in which it should leave: by urgency, and then with the walkers '
-'taking turns. The oldest one-time code goes first if its share is due.';
-grant execute on function core.next_messages(core.senders) to saferoute_tasks;
+'taking turns. With p_is_code_due, the oldest one-time code goes right after the calls for help.';
+grant execute on function core.next_messages(core.senders, boolean) to saferoute_tasks;

@@ -6,14 +6,15 @@ as $$
 declare
     -- A call rings for up to 40 s, and reads its text three times.
     c_longest_call constant interval := '150 seconds';
+    v_sender core.senders;
     v_planned integer;
 begin
-    if not exists (
-        select from core.senders as s where s.channel = p_channel and s.provider = p_provider and s.is_limited
-    ) then
+    select s.* into v_sender from core.senders as s
+    where s.channel = p_channel and s.provider = p_provider and s.is_limited;
+    if not found then
         return;
     end if;
-    perform core.lock_senders();
+    perform core.lock_schedule(v_sender);
     select s.parts into v_planned from core.send_slots as s
     where s.message_id = p_message_id and s.provider = p_provider;
     if p_channel = 'voice' then
@@ -22,14 +23,20 @@ begin
     else
         delete from core.send_slots as s where s.message_id = p_message_id;
     end if;
-    update core.senders as s set
+    update core.sender_schedules as s set
         free_at = greatest(s.free_at, clock_timestamp())
-            + make_interval(secs => (p_parts - coalesce(v_planned, 0)) / s.per_second)
-    where s.channel = p_channel and s.provider = p_provider and s.per_second is not null
+            + make_interval(secs => (p_parts - coalesce(v_planned, 0)) / v_sender.per_second)
+    where s.channel = p_channel and s.provider = p_provider and v_sender.per_second is not null
         and p_parts is distinct from v_planned;
     insert into core.sender_usage as u (channel, provider, hour_at, parts)
     values (p_channel, p_provider, date_trunc('hour', clock_timestamp(), 'UTC'), p_parts)
     on conflict (channel, provider, hour_at) do update set parts = u.parts + excluded.parts;
+    -- The planned messages would now wait at the provider, where the next call for help cannot overtake them.
+    if (p_parts - coalesce(v_planned, 0)) / v_sender.per_second >= 0.5 then
+        if core.take_back_slots(v_sender) then
+            perform core.assign_slots(v_sender);
+        end if;
+    end if;
 end
 $$;
 

@@ -6,6 +6,7 @@ declare
     v_message core.outbound_messages;
     v_endpoint core.notification_endpoints;
     v_omits_request boolean;
+    v_why text;
     v_wording text;
     v_has_notice boolean;
 begin
@@ -13,11 +14,9 @@ begin
     where m.message_id = p_message_id and m.status in ('queued', 'claimed') and m.not_after > clock_timestamp()
     for no key update;
     if found and core.is_outdated_notice(v_message) then
-        -- The alarm that has left meanwhile may still be reported as lost, so the notice waits until it expires.
-        update core.outbound_messages as m set next_attempt_at = clock_timestamp() + interval '45 seconds'
-        where m.message_id = p_message_id and m.next_attempt_at <= clock_timestamp();
+        perform core.postpone_notice(p_message_id);
         return null;
-    elsif found and not core.take_turn(core.sender_for(null, v_message.channel, v_message.address), p_message_id) then
+    elsif found and not core.take_turn(p_message_id, v_message.channel, v_message.address, false) then
         return null;
     end if;
     update core.outbound_messages as m set
@@ -35,21 +34,9 @@ begin
         perform core.note_message_failed(v_message.claim_id, 'it came too late', null, true);
         return null;
     end if;
-    if v_message.parameters ? 'contact_id' and not exists (
-        select from core.alert_contacts(v_message.user_id) as c where c.address = v_message.address
-    ) then
-        perform core.note_message_failed(v_message.claim_id, 'the contact has no consent any more', null, true);
-        return null;
-    end if;
-    -- This check also covers an alert that is hidden from the walker, or that was raised after the message was queued.
-    if core.is_reassuring(v_message.template)
-        and exists (select from core.alerts as a where a.user_id = v_message.user_id and a.ended_at is null and not a.is_drill)
-    then
-        perform core.note_message_failed(v_message.claim_id, 'withheld because an alert is open', null, true);
-        return null;
-    end if;
-    if v_message.parameters #>> '{event,type}' in ('watch', 'alert', 'contact', 'sos_received') and core.is_hiding(v_message.user_id) then
-        perform core.note_message_failed(v_message.claim_id, 'withheld because a silent alert is open', null, true);
+    v_why := core.why_withheld(v_message);
+    if v_why is not null then
+        perform core.note_message_failed(v_message.claim_id, v_why, null, true);
         return null;
     end if;
     -- A notice about access still matters afterwards, so it waits.
@@ -58,21 +45,6 @@ begin
             status = 'queued', attempts = m.attempts - 1, claimed_until = null,
             next_attempt_at = clock_timestamp() + interval '1 minute', not_after = clock_timestamp() + interval '1 day'
         where m.message_id = p_message_id;
-        return null;
-    end if;
-    -- The conditions are nested so that other messages do not wait for a lock on core.watches.
-    if v_message.channel = 'voice'
-        or v_message.parameters #>> '{event,event}' in ('check_in_due', 'late', 'overdue') then
-        if not exists (
-            select from core.watches as w
-            where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.ended_at is null
-                and (v_message.channel <> 'voice' or w.state = 'overdue')
-        ) then
-            perform core.note_message_failed(v_message.claim_id, 'withheld because the warning is over', null, true);
-            return null;
-        end if;
-    elsif v_message.template = 'own_alarm_raised' and not core.shows_open_alert(v_message.user_id, null) then
-        perform core.note_message_failed(v_message.claim_id, 'withheld because the alarm is over', null, true);
         return null;
     end if;
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id;
@@ -123,6 +95,6 @@ end
 $$;
 
 comment on function tasks.claim_message(uuid, interval) is
-'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, a warning or notice to a walker whose silent alert is open, and a warning or the notice of an alarm that is over.';
+'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, whose recipient is gone, or that core.why_withheld names is given up instead.';
 alter function tasks.claim_message(uuid, interval) owner to saferoute_tasks;
 grant execute on function tasks.claim_message(uuid, interval) to worker;

@@ -10,8 +10,7 @@ begin
         and (m.claimed_until is null or m.claimed_until <= clock_timestamp())
         and core.message_queue(m.parameters) = p_queue
         and m.next_attempt_at < coalesce(p_before, 'infinity')
-        and (m.not_after < now() or core.is_outdated_notice(m)
-            or core.has_turn(core.sender_for(null, m.channel, m.address), m.message_id))
+        and not exists (select from core.awaited_sender(m.message_id, m.channel, m.address))
     order by m.next_attempt_at
     limit p_limit;
 end

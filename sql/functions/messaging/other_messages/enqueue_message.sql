@@ -20,6 +20,7 @@ begin
     v_message.user_id := p_user_id;
     v_message.channel := p_channel;
     v_message.address := p_address;
+    v_message.parameters := p_parameters;
     v_message.country := case when p_channel in (select k.channel from core.channels as k where k.address_kind = 'phone') then core.message_country(p_address) end;
     v_message.prefix := core.message_prefix(p_channel, p_address);
     v_message.parts := core.message_parts(p_channel, p_template, p_language, p_parameters);
@@ -44,16 +45,17 @@ begin
     on conflict (channel, scope, subject, period, bucket) do update set amount = n.amount + excluded.amount;
     insert into core.outbound_messages (
         message_id, user_id, channel, address, country, prefix, template, language, parameters, parts, cost, not_after,
-        endpoint_id
+        endpoint_id, kind
     ) values (
         v_message.message_id, p_user_id, p_channel, p_address, v_message.country, v_message.prefix, p_template, p_language,
         p_parameters, v_message.parts, v_message.cost,
-        coalesce((p_parameters ->> 'expires_at')::timestamptz, v_now + interval '1 day'), p_endpoint_id
+        coalesce((p_parameters ->> 'expires_at')::timestamptz, v_now + interval '1 day'), p_endpoint_id,
+        core.message_kind(p_template, p_parameters)
     );
-    perform core.enqueue_task(core.message_queue(p_parameters), 'send_message', jsonb_build_array(v_message.message_id));
+    perform core.wake_for_message(v_message);
     return 'queued';
 end
 $$;
 comment on function core.enqueue_message(uuid, text, text, text, text, jsonb, text, uuid) is
-'Stores a message and queues the task that sends it, unless a limit of core.limits_of_message rejects it. p_address is a phone number (E.164), an e-mail address in lower case, or the address of the push endpoint p_endpoint_id. Returns queued, or the scope of the limit that was reached. A rejected message is not counted. p_parameters fills the template. The message expires at the `expires_at` in p_parameters, or else after a day. Except for warnings, it takes a global lock until the commit, so call it last in a transaction.';
+'Stores a message and wakes a worker for it, unless a limit of core.limits_of_message rejects it. p_address is a phone number (E.164), an e-mail address in lower case, or the address of the push endpoint p_endpoint_id. Returns queued, or the scope of the limit that was reached. A rejected message is not counted. p_parameters fills the template. The message expires at the `expires_at` in p_parameters, or else after a day. Except for warnings, it takes a global lock until the commit, so call it last in a transaction.';
 grant execute on function core.enqueue_message(uuid, text, text, text, text, jsonb, text, uuid) to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -36,9 +36,7 @@ begin
         delete from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id and e.url = v_message.address;
     end if;
     if not v_is_over then
-        perform core.enqueue_task(
-            core.message_queue(v_message.parameters), 'send_message', jsonb_build_array(v_message.message_id), v_wait
-        );
+        perform core.wake_for_message(v_message, v_wait);
     end if;
     return true;
 end

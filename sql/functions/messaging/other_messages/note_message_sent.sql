@@ -1,4 +1,6 @@
-create or replace function tasks.note_message_sent(p_claim_id uuid, p_provider text, p_provider_id text) returns boolean
+create or replace function tasks.note_message_sent(
+    p_claim_id uuid, p_provider text, p_provider_id text, p_parts integer default null
+) returns boolean
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
@@ -19,13 +21,16 @@ begin
     elsif v_message.channel = 'email' then
         perform core.note_working_address(v_message.message_id, v_message.address);
     end if;
-    perform core.settle_slot(v_message.message_id, v_message.channel, p_provider, v_message.parts);
+    perform core.settle_slot(
+        v_message.message_id, v_message.channel, p_provider,
+        case v_message.channel when 'sms' then coalesce(p_parts, v_message.parts) else 1 end
+    );
     return true;
 end
 $$;
 
-comment on function tasks.note_message_sent(uuid, text, text) is
-'Records that the provider has accepted a message, and erases the code or link that it contained. Returns false if '
-'another worker now holds the lease.';
-alter function tasks.note_message_sent(uuid, text, text) owner to saferoute_tasks;
-grant execute on function tasks.note_message_sent(uuid, text, text) to worker;
+comment on function tasks.note_message_sent(uuid, text, text, integer) is
+'Records that the provider has accepted a message, and erases the code or link that it contained. p_parts is the '
+'true number of SMS parts. Returns false if another worker now holds the lease.';
+alter function tasks.note_message_sent(uuid, text, text, integer) owner to saferoute_tasks;
+grant execute on function tasks.note_message_sent(uuid, text, text, integer) to worker;

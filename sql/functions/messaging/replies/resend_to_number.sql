@@ -3,7 +3,7 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_delivery record;
+    v_delivery core.alert_deliveries;
 begin
     for v_delivery in
         update core.alert_deliveries as d set
@@ -16,10 +16,10 @@ begin
                 and n.kind in ('alert', 'duress', 'updated') and n.state <> 'cancelled'
             order by n.alert_id asc, n.queued_at desc
         )
-        returning d.delivery_id
+        returning d.*
     loop
         delete from core.delivery_providers as p where p.delivery_id = v_delivery.delivery_id and p.outcome = 'refused';
-        perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(v_delivery.delivery_id));
+        perform core.wake_for_delivery(v_delivery);
     end loop;
     return found;
 end

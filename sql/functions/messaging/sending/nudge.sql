@@ -14,27 +14,38 @@ begin
     end if;
     perform core.read_clock();
     perform core.correct_future_due_times();
+    perform core.drop_outdated_messages();
     foreach v_queue in array '{alarm,default}'::text [] loop
         select w.* into v_waiting from core.waiting_tasks(v_queue, p_limit) as w;
+        if v_queue = 'alarm' and v_waiting.tasks > 0 then
+            perform core.nudge_calls();
+        end if;
         -- Add no tasks to a queue that is already long. Its workers are merely busy, and more tasks would not help.
         continue when v_waiting.tasks = p_limit;
-        -- Tasks are taken in order, so a task cannot be missed before the workers have reached its time. Repeating the
-        -- later ones would double the queue just when the workers have fallen behind.
-        perform core.enqueue_task(v_queue, t.task, jsonb_build_array(t.id))
+        -- A task cannot have been missed before the workers have reached its time. Repeating the later ones would
+        -- double the queue just when the workers have fallen behind.
+        perform core.enqueue_task(v_queue, t.task, jsonb_build_array(t.id), '0', t.priority)
         from (
-            select 'deliver', d from core.due_deliveries(p_limit, v_waiting.since) as d where v_queue = 'alarm'
+            select 'deliver', n, (
+                select case d.reason when 'call' then 'call' else 'usual' end
+                from core.alert_deliveries as d
+                where d.delivery_id = n
+            )
+            from core.due_deliveries(p_limit, v_waiting.since) as n
+            where v_queue = 'alarm'
             union all
-            select 'send_message', m from core.due_messages(v_queue, p_limit, v_waiting.since) as m
-        ) as t (task, id);
+            select 'send_message', m, 'usual' from core.due_messages(v_queue, p_limit, v_waiting.since) as m
+        ) as t (task, id, priority);
         get diagnostics v_count = row_count;
         v_nudged := v_nudged + v_count;
     end loop;
-    perform core.assign_slots(s) from core.senders as s where s.is_limited;
+    -- This comes last, because sending messages wait for its lock until the commit.
+    perform core.assign_slots(s) from core.senders as s where s.is_limited and s.prefixes <> '{}';
     return v_nudged;
 end
 $$;
 
 comment on function tasks.nudge(integer) is
-'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds. It also notices steps of the clock, and gives out the next slots of limited senders.';
+'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds. It also notices steps of the clock, drops outdated messages, and gives out the next slots of limited senders.';
 alter function tasks.nudge(integer) owner to saferoute_tasks;
 grant execute on function tasks.nudge(integer) to worker;

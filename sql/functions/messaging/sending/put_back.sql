@@ -4,30 +4,29 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_wait constant interval := make_interval(secs => greatest(0, p_retry_after_s));
-    v_id uuid;
-    v_queue text;
-    v_alert_id uuid;
+    v_delivery core.alert_deliveries;
+    v_message core.outbound_messages;
 begin
     perform core.lock_walker(d.user_id) from core.alert_deliveries as d where d.claim_id = p_claim_id;
     update core.alert_deliveries as d set
         attempts = d.attempts - 1, error = left(p_why, 200), claimed_until = null, next_attempt_at = clock_timestamp() + v_wait
     where d.claim_id = p_claim_id and d.state = 'queued' and d.claimed_until is not null
-    returning d.delivery_id, d.alert_id into v_id, v_alert_id;
+    returning d.* into v_delivery;
     if found then
-        perform core.schedule_review(v_alert_id, clock_timestamp());
-        perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(v_id), v_wait);
+        perform core.schedule_review(v_delivery.alert_id, clock_timestamp());
+        perform core.wake_for_delivery(v_delivery, v_wait);
         return true;
     end if;
     update core.outbound_messages as m set
         status = 'queued', attempts = m.attempts - 1, error = left(p_why, 200), claimed_until = null,
         next_attempt_at = clock_timestamp() + v_wait
     where m.claim_id = p_claim_id and m.status = 'claimed'
-    returning m.message_id, core.message_queue(m.parameters) into v_id, v_queue;
+    returning m.* into v_message;
     if found then
-        perform core.enqueue_task(v_queue, 'send_message', jsonb_build_array(v_id), v_wait);
-        perform core.fall_back_from_push(m) from core.outbound_messages as m where m.message_id = v_id;
+        perform core.wake_for_message(v_message, v_wait);
+        perform core.fall_back_from_push(v_message);
     end if;
-    return v_id is not null;
+    return v_message.message_id is not null;
 end
 $$;
 

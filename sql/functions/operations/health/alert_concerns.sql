@@ -19,23 +19,20 @@ begin
     where g.is_open or d.last_due_at > now() - (select core.threshold_time('dead_letter_yellow_s'))
     group by g.is_open
     union all
-    select
-        'undelivered_alerts', 'red',
-        format(
-            'Messages about alerts are late: %s, the first by %s.',
-            count(*), core.format_duration(clock_timestamp() - min(d.next_attempt_at))
-        ),
-        coalesce(core.lock_advice(), 'Check that worker-alarm runs, with `saferoute status`.')
-    from core.sendable_deliveries as d
-    where d.next_attempt_at < clock_timestamp() - (select core.threshold_time('delivery_red_s'))
-    having count(*) > 0
+    select c.* from core.backlog_concerns() as c
     union all
     -- A walker without contacts causes this on a healthy platform, so only failing messages are red.
     select
         'undelivered_alerts', case when bool_or(u.has_messages) then 'red' else 'yellow' end,
         format(
             'Open alerts of the last hour have reached no contact: %s. %s', count(*),
-            case when bool_or(u.has_messages) then 'Their messages fail.' else 'Their walkers have no contacts.' end
+            case
+                when bool_or(exists (
+                    select from core.alert_deliveries as d where d.alert_id = u.alert_id and d.error is not null
+                )) then 'Their messages fail.'
+                when bool_or(u.has_messages) then 'Their messages still wait.'
+                else 'Their walkers have no contacts.'
+            end
         ),
         'See `saferoute alerts list`.'
     from core.unreached() as u

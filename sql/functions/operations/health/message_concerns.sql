@@ -11,6 +11,7 @@ begin
         from core.outbound_messages as m
         where m.created_at > now() - interval '1 hour' and (m.sent_at is not null or m.error is not null)
             and (m.error like 'withheld %') is not true
+            and (m.attempts = 0 and m.error = 'it came too late') is not true
         union all
         select d.channel, encode(d.address_digest, 'hex'), d.queued_at, d.error, d.state = 'failed' or d.sent_at is null
         from core.alert_deliveries as d
@@ -46,9 +47,17 @@ begin
         'messages', case when c.is_broken then 'red' else 'yellow' end,
         c.sentence || case when c.is_broken then ', and none was sent since.' else '.' end,
         'Test its provider with `saferoute check`. A failure counts for an hour, even after a repair.'
-    from channels as c;
+    from channels as c
+    union all
+    select
+        'messages', 'yellow',
+        format('Messages by %s that expired in the last hour while they waited for a sender: %s.', m.channel, count(*)),
+        'Have the provider raise its limits, and then change them in ops.senders.'
+    from core.outbound_messages as m
+    where m.created_at > now() - interval '1 hour' and m.attempts = 0 and m.error = 'it came too late'
+    group by m.channel;
 end
 $$;
 
 comment on function core.message_concerns() is
-'Lists the channels whose messages failed in the last hour, for ops.verdict.';
+'Lists the channels whose messages failed or expired in the last hour, for ops.verdict.';

@@ -4,7 +4,12 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return query
-    with backlog as (select core.queue_state() as facts)
+    with taken (queue, level, last_at) as (
+        values
+        ('alarm', 'red', (select max(q.last_read_at) from pgmq.q_alarm as q)),
+        ('default', 'yellow', (select max(q.last_read_at) from pgmq.q_default as q)),
+        ('bulk', 'yellow', (select max(q.last_read_at) from pgmq.q_bulk as q))
+    )
 
     select
         'workers', 'red', o.problem,
@@ -14,23 +19,26 @@ begin
     where o.problem is not null
     union all
     select
-        'workers', l.level,
+        'workers', t.level,
         format(
-            'Nobody takes tasks from the queue %s: %s wait, the first for %s.',
+            case
+                when w.is_working then 'The workers of the queue %s are behind: %s tasks wait, the first for %s.'
+                else 'Nobody takes tasks from the queue %s: %s wait, the first for %s.'
+            end,
             q.key, q.value ->> 'tasks', core.format_duration((q.value ->> 'oldest_s')::float8 * interval '1 second')
         ),
-        format('Check that worker-%s runs, with `saferoute status`.', q.key)
-    from backlog as b
-    cross join lateral json_each(b.facts -> 'queues') as q
-    inner join (values ('alarm', 'red'), ('default', 'yellow'), ('bulk', 'yellow')) as l (queue, level)
-        on q.key = l.queue
-    where (q.value ->> 'oldest_s')::numeric > core.threshold(format('%s_queue_%s_s', l.queue, l.level))
-    union all
-    select
-        'workers', 'yellow', format('Codes and invitations are late: %s.', b.facts #>> '{messages,due}'),
-        'Check worker-default and the providers, with `saferoute check`.'
-    from backlog as b
-    where (b.facts #>> '{messages,oldest_s}')::numeric > core.threshold('code_yellow_s');
+        format(
+            case
+                when w.is_working then 'If this lasts, run another worker-%s, or give its host more CPU.'
+                else 'Check that worker-%s runs, with `saferoute status`.'
+            end,
+            q.key
+        )
+    from json_each(core.queue_state() -> 'queues') as q
+    inner join taken as t on q.key = t.queue
+    cross join lateral core.threshold_time(format('%s_queue_%s_s', t.queue, t.level)) as l (longest)
+    cross join lateral (select t.last_at > clock_timestamp() - least(l.longest, '1 minute')) as w (is_working)
+    where (q.value ->> 'oldest_s')::float8 * interval '1 second' > l.longest;
 end
 $$;
 

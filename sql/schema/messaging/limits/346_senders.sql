@@ -11,8 +11,6 @@ create table if not exists core.senders (
     place integer not null default 1,
     prefixes text[] not null default '{""}',
     has_receipts boolean not null default true,
-    free_at timestamptz not null default '-infinity',
-    next_code_at timestamptz not null default '-infinity',
     primary key (channel, provider),
     check (calls_at_once > 0)
 ) with (fillfactor = 50);
@@ -22,8 +20,19 @@ comment on column core.senders.is_limited is 'Whether a message needs a row in c
 comment on column core.senders.place is 'The order in which the providers of a channel are tried.';
 comment on column core.senders.prefixes is 'The addresses that it serves, as in core.channel_offers.';
 comment on column core.senders.has_receipts is 'Whether it reports deliveries to us.';
-comment on column core.senders.free_at is 'When it will have sent every message that has had a slot.';
-comment on column core.senders.next_code_at is 'When a one-time code may next go ahead of all other messages.';
+
+-- This is a table of its own, and has no foreign key, so that an operator's open transaction holds up no message.
+create table if not exists core.sender_schedules (
+    channel text not null,
+    provider text not null,
+    free_at timestamptz not null default '-infinity',
+    next_code_at timestamptz not null default '-infinity',
+    primary key (channel, provider)
+) with (fillfactor = 50);
+comment on table core.sender_schedules is 'How far ahead each limited sender is booked. Only workers write it.';
+comment on column core.sender_schedules.free_at is 'When it will have sent every message that has had a slot.';
+comment on column core.sender_schedules.next_code_at is
+'When a one-time code may next go ahead of all messages but calls for help.';
 
 create table if not exists core.send_slots (
     message_id uuid primary key,
@@ -48,4 +57,5 @@ create table if not exists core.sender_usage (
 ) with (fillfactor = 50);
 comment on table core.sender_usage is 'The SMS parts, calls or e-mails of each limited sender, by hour, for a day.';
 
-grant select, insert, update, delete on core.senders, core.send_slots, core.sender_usage to saferoute_tasks;
+grant select, insert, update, delete on core.senders, core.sender_schedules, core.send_slots, core.sender_usage
+to saferoute_tasks;

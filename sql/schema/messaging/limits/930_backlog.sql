@@ -1,20 +1,41 @@
 create or replace view core.delivery_reasons as
 select
     r.reason,
-    r.urgency
+    r.urgency,
+    r.label
 from (
     values
-    ('call', 3), -- The address has not been told of her newest call for help, or of her duress code.
-    ('alarm', 3), -- It has had nothing about this alert, which a watch has raised.
-    ('news', 3), -- It lacks some bad news.
-    ('restart', 3), -- The escalation has begun again, because nobody is helping any more.
-    ('end', 4),
-    ('repeat', 5),
-    ('helper', 5), -- Somebody is helping, or a helper is asked for news.
-    ('drill', 6)
-) as r (reason, urgency);
+    -- The address has not been told of her newest call for help, or of her duress code.
+    ('call', 3, 'calls for help'),
+    ('alarm', 3, 'alarms of watches'), -- It has had nothing about this alert, which a watch has raised.
+    ('news', 3, 'news of alerts'), -- It lacks some bad news.
+    ('restart', 3, 'news of alerts'), -- The escalation has begun again, because nobody is helping any more.
+    ('end', 4, 'ends of alerts'),
+    ('repeat', 5, 'repeats of alerts'),
+    ('helper', 5, 'news of helpers'), -- Somebody is helping, or a helper is asked for news.
+    ('drill', 6, 'drills')
+) as r (reason, urgency, label);
 comment on view core.delivery_reasons is 'Why a delivery can be owed, and the urgency in core.backlog that follows.';
 grant select on core.delivery_reasons to saferoute_tasks;
+
+create or replace view core.message_kinds as
+select
+    k.kind,
+    k.urgency,
+    k.label
+from (
+    values
+    ('unheard_call', 0, 'notices to walkers'), -- Her SOS has reached nobody, so she must look for other help.
+    ('warning', 2, 'warnings to walkers'),
+    ('own_alarm', 3, 'notices to walkers'), -- Her watch has raised an alert, or that alert has reached nobody.
+    ('news', 3, 'news of walks'),
+    ('end', 4, 'notices to walkers'),
+    ('thanks', 5, 'thanks to helpers'),
+    ('code', 6, 'codes'),
+    ('other', 6, 'invitations, arrivals and other notices')
+) as k (kind, urgency, label);
+comment on view core.message_kinds is 'The results of core.message_kind, and the urgency in core.backlog that follows.';
+grant select on core.message_kinds to saferoute_tasks;
 
 create or replace view core.backlog with (security_invoker = true) as
 select
@@ -31,10 +52,11 @@ select
     -- The text is made later. core.settle_slot corrects this estimate.
     case d.channel when 'sms' then 2 else 1 end as parts,
     case
-        when d.reason = 'call' and not (e.was_tried or a.state = 'acknowledged') then 0
+        when d.reason = 'call' and a.state <> 'acknowledged' then 0
         when d.reason = 'alarm' and not (e.is_known or e.was_tried or a.state = 'acknowledged') then 1
         else w.urgency
-    end as urgency
+    end as urgency,
+    e.was_tried
 from core.sendable_deliveries as d
 inner join core.alerts as a on d.alert_id = a.alert_id
 inner join core.delivery_reasons as w on d.reason = w.reason
@@ -65,26 +87,25 @@ select
     m.next_attempt_at as due_at,
     0 as turns,
     null as priority,
-    m.template in ('sign_up', 'reset_password', 'verify') as is_code,
+    k.kind = 'code' as is_code,
     m.parts,
-    case
-        when m.parameters #>> '{event,type}' = 'watch' or m.template = 'nobody_reached' then 2
-        when m.template = 'ended_without_code' then 3
-        when m.parameters #>> '{event,type}' in ('alert', 'sos_received') then 4
-        when m.template = 'reply_acknowledged' then 5
-        else 6
-    end as urgency
+    k.urgency,
+    k.kind = 'unheard_call' as was_tried
 from core.outbound_messages as m
+inner join core.message_kinds as k on m.kind = k.kind
 where
-    m.status in ('queued', 'claimed') and clock_timestamp() between m.next_attempt_at and m.not_after
+    -- Without coalesce, the planner could read an index of all queued messages to find one of them.
+    coalesce(m.status in ('queued', 'claimed'), false)
+    and clock_timestamp() between m.next_attempt_at and m.not_after
     and coalesce(m.claimed_until <= clock_timestamp(), true)
-    and not core.is_outdated_notice(m);
+    and not core.is_outdated_notice(m) and core.why_withheld(m) is null;
 comment on view core.backlog is 'Every message that is due and unclaimed, with its urgency.';
 comment on column core.backlog.urgency is
 '0: a call for help. 1: the first word about a walker of whom nobody knows yet. 2: a warning to a walker. 3: other '
-'first words, bad news and restarts. 4: the end of an alert. 5: a repeat, or news about a helper. '
-'6: everything else.';
+'first words, bad news, restarts, and her notice of an alarm. 4: the end of an alert. 5: a repeat, or '
+'news about a helper. 6: everything else.';
 comment on column core.backlog.turns is 'How many messages its alert has had on this channel.';
+comment on column core.backlog.was_tried is 'Whether it follows a failure. Other calls for help then go first.';
 grant select on core.backlog to saferoute_tasks;
 
 create or replace view ops.senders as

@@ -22,7 +22,8 @@ create table if not exists core.outbound_messages (
     provider_id text,
     error text,
     endpoint_id uuid,
-    parts smallint not null default 1
+    parts smallint not null default 1,
+    kind text not null default 'other'
 );
 comment on table core.outbound_messages is 'SMS and e-mails of the last 30 days that are not about alerts. The API can add rows but not read their content, because they contain codes.';
 comment on column core.outbound_messages.message_id is 'UUIDv7. It is sent to the provider as the idempotency key.';
@@ -48,6 +49,10 @@ comment on column core.outbound_messages.provider_id is 'The provider''s id for 
 comment on column core.outbound_messages.error is 'Why the last attempt failed. It never contains an address.';
 comment on column core.outbound_messages.endpoint_id is 'The row of core.notification_endpoints for a push message; otherwise null.';
 comment on column core.outbound_messages.parts is 'The number of parts (SMS segments) for which the provider bills; 1 for anything but an SMS.';
+comment on column core.outbound_messages.kind is 'One of core.message_kinds, which gives its urgency.';
+-- core.waiting_messages reads the head of each kind. The wording of the condition keeps all other queries away.
+create index if not exists outbound_messages_next on core.outbound_messages (channel, kind, next_attempt_at)
+where status not in ('sent', 'failed');
 create index if not exists outbound_messages_old on core.outbound_messages (created_at);
 create index if not exists outbound_messages_user on core.outbound_messages (user_id);
 create index if not exists outbound_messages_address on core.outbound_messages (address);

@@ -26,7 +26,7 @@ insert into ops.thresholds (name, amount, meaning) values
 ('unreached_red_s', 30, 'An alert whose messages have reached no contact for longer is red.'),
 ('unanswered_red_s', 300, 'An alert that no contact has answered for longer is red. Until then it is yellow.'),
 ('overdue_receipts_red_alerts', 3, 'It is red if this many unanswered alerts have no receipt of an SMS.'),
-('code_yellow_s', 60, 'A code or an invitation that is due for longer is yellow.'),
+('code_yellow_s', 60, 'Any other message, such as a warning or a code, that is due for longer is yellow.'),
 ('alarm_queue_red_s', 10, 'A task that waits longer in the queue alarm is red.'),
 ('default_queue_yellow_s', 120, 'A task that waits longer in the queue default is yellow.'),
 ('bulk_queue_yellow_s', 7200, 'A task that waits longer in the queue bulk is yellow. Nightly work may need an hour.'),

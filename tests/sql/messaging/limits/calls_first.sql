@@ -18,7 +18,7 @@ $$;
 -- Let the sender become idle or busy, and return the numbers that get a message then.
 create function pg_temp.next(p_busy_for interval default '0') returns text language sql as $$
 select tasks.escalate();
-update core.senders set free_at = clock_timestamp() + p_busy_for;
+update core.sender_schedules set free_at = clock_timestamp() + p_busy_for;
 select tasks.nudge(100);
 delete from tests.claims;
 insert into tests.claims (claim)

@@ -21,7 +21,7 @@ $$;
 -- Let the sender become idle, and return what leaves then.
 create function pg_temp.next() returns text language sql as $$
 select tasks.escalate();
-update core.senders set free_at = '-infinity';
+update core.sender_schedules set free_at = '-infinity';
 select tasks.nudge(100);
 select array_to_string(tests.work(), ', ')
 $$;
@@ -67,10 +67,10 @@ select
 select is(
     array(select pg_temp.next() from generate_series(1, 11)),
     array[
-        '91 sign_up', '31 alert_sos', '41 alert_sos', '32 alert_sos', '42 alert_sos', '93 pre_warning',
+        '31 alert_sos', '41 alert_sos', '32 alert_sos', '42 alert_sos', '91 sign_up', '93 pre_warning',
         '21 cancelled', '22 cancelled', '12 acknowledged', '92 sign_up', '90 test'
     ],
-    'one code goes ahead, and then each message leaves in the order of urgency'
+    'one code follows the calls for help, and then each message leaves in the order of urgency'
 );
 
 select tests.pass('61 seconds');

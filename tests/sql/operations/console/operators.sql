@@ -36,7 +36,7 @@ where channel = 'sms';
 select is(
     pg_temp.worst(),
     array[
-        'red', 'Messages about alerts are late: 2, the first by 5 minutes.',
+        'red', 'Messages are late: calls for help (2). The first has waited for 5 minutes.',
         'how-to/look-after-alerts'
     ],
     'delayed alert messages are listed as the most urgent concern'

@@ -35,7 +35,7 @@ select pg_temp.walk(2);
 reset role;
 select alike(tasks.note_reply('twilio', '+442079460100', 'ok the bus is weird') ->> 'link', '%/check-in#%', 'an unclear reply gets a link');
 select is(pg_temp.sweep(8), 'overdue overdue', 'an unclear reply does not hold the watch back');
-select is(tests.work(), '{00 arrival_due,00 arrival_due}', 'after it, the last warning is no call');
+select is(tests.work(), '{00 arrival_due}', 'after it, the last warning is no call, and replaces the unsent first');
 select is(pg_temp.sweep(14), 'alarm overdue', 'the alarm goes out');
 select tests.reply('+442079460100', 'he got on too');
 select tests.work();
