@@ -1,0 +1,50 @@
+"""Finds the SQL statements that the manual shows, in code blocks, commands and sentences."""
+
+import re
+from collections.abc import Iterator
+
+from common.system.paths import REPOSITORY
+from ops.database.schema.statements import statements
+
+GEXEC = "/* gexec */"
+"""Ends a query whose rows psql would run as statements."""
+_BLOCK = re.compile(r"(?ms)^ *```(\w*)[^\n]*\n(.*?)^ *```")
+_TYPED = re.compile(r"(?ms)^\w*=[>#] (?!--)(.*?;)")
+_HERE = re.compile(r"(?ms)<<'?(\w+)'?[^\n]*\n(.*?)^\1$")
+_OPTION = re.compile(r"""(?s) -c (["'])(.*?)\1""")
+_INLINE = re.compile(r"`([^`]+)`")
+_WRITES = re.compile(
+    r"(?is)(?:update \S+ .*?set|insert into|delete from|merge into|copy|truncate|lock|call|do"
+    r"|alter|create|drop|grant|revoke|comment on|vacuum|analyze|reindex|refresh) \S"
+    r"|cluster \w+\.|with .*\b(?:update|insert|delete)\b"
+    r"|select .*(?:\b(?:api|core|ops|partman|cron)\.\w+\("
+    r"|\bfor (?:update|share|no key)\b|/\* gexec)"
+)
+
+
+def writing_statements() -> dict[str, list[str]]:
+    """Return each page's statements that may write or lock, in their order."""
+    docs = REPOSITORY / "docs"
+    pages = {
+        str(page.relative_to(docs)): [
+            text
+            for shown in _shown(page.read_text())
+            for each in statements(shown)
+            if _WRITES.match(" ".join((text := each.text).split()))
+        ]
+        for page in sorted(docs.rglob("*.md"))
+    }
+    return {page: found for page, found in pages.items() if found}
+
+
+def _shown(page: str) -> Iterator[str]:
+    """Yield the pieces of a page that may be SQL."""
+    prose = _BLOCK.sub("", page)
+    for language, code in _BLOCK.findall(page):
+        if language == "sql" and not _TYPED.search(code):
+            yield code.replace("\\gexec", f"{GEXEC};")
+        elif "cat > tests/" not in code:  # Those run in a test's own database.
+            yield from _TYPED.findall(code)
+            yield from (text for _, text in _HERE.findall(code) + _OPTION.findall(code))
+    for code in _INLINE.findall(prose):
+        yield from [text for _, text in _OPTION.findall(code)] or [code]
