@@ -30,8 +30,8 @@ returning address, user_id::text
 """
 _LIMITS = """
 insert into core.senders (channel, provider, per_second)
-values ('sms', 'twilio', 1), ('voice', 'twilio', 1)
-on conflict (channel, provider) do update set per_second = 1
+values ('sms', 'twilio', %(rate)s), ('voice', 'twilio', %(rate)s)
+on conflict (channel, provider) do update set per_second = excluded.per_second
 """
 
 
@@ -101,14 +101,19 @@ class _Crowd:
             await asyncio.sleep(1)
 
 
+def slow_down(running: Platform, rate: float, *, states_limits: bool = True) -> None:
+    """Restore the default tiers, and let Twilio send only `rate` SMS parts and calls a second."""
+    running.db.execute(b"truncate core.escalation_steps;" + _DEFAULT_TIERS.read_bytes())
+    rates = {"per_second": {"sms": rate, "voice": rate}}
+    httpx.post(f"{running.services.url}/behaviours", json=rates).raise_for_status()
+    if states_limits:
+        running.db.execute(_LIMITS, {"rate": rate})
+
+
 def _round(*, states_limits: bool) -> Figures:
     """Play one crowd on a new platform with the default tiers."""
     with platform() as running:
-        running.db.execute(b"truncate core.escalation_steps;" + _DEFAULT_TIERS.read_bytes())
-        rates = {"per_second": {"sms": 1, "voice": 1}}
-        httpx.post(f"{running.services.url}/behaviours", json=rates).raise_for_status()
-        if states_limits:
-            running.db.execute(_LIMITS)
+        slow_down(running, 1, states_limits=states_limits)
         figures = uvloop.run(_Crowd(running).play())
     print(f"Limits stated: {states_limits}. {figures}", flush=True)
     return figures
