@@ -223,6 +223,7 @@ class ToldAlert(TypedDict):
     advice: Literal["call", "read_first", "do_not_call"] | None
     has_new_words: bool
     has_objection: bool
+    objected_by_you: bool
     battery_pct: float | None
     walk: Walk | None
     first_walk: FirstWalk | None
@@ -413,6 +414,7 @@ class Maneuver(TypedDict):
     bearing_after: int
     instruction: str
     modifier: NotRequired[str]
+    roundabout_side: NotRequired[Literal["left", "right"]]
 
 
 Intersection = TypedDict(
@@ -505,6 +507,18 @@ class MuchSaferWalk(TypedDict):
 
 class Step1(TypedDict):
     instruction: str
+    turn: Literal[
+        "depart",
+        "straight",
+        "left",
+        "right",
+        "slight left",
+        "slight right",
+        "sharp left",
+        "sharp right",
+        "roundabout left",
+        "roundabout right",
+    ]
     is_private: bool
     street: str | None
     metres: float
@@ -1864,6 +1878,7 @@ class WhoCanSeeMeAnswer(TypedDict):
     shares: list[Share]
     sessions: list[Session] | None
     alerts: list[Alert1]
+    removal_needs_code: bool
 
 
 class WithdrawContactArguments(TypedDict):
