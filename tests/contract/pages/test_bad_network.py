@@ -59,6 +59,8 @@ async def test_a_stored_page_opens_and_its_sos_works_on_every_network(
         await page.goto(f"{network.url}/contacts", wait_until="commit")
         await expect(page.locator("#account"), fault).to_have_text("Sign out")
 
+    await page.goto(network.url, wait_until="commit")
+    await expect(page.locator("#account")).to_have_text("Sign out")
     await used_phone.tap(SOS)
     await expect(page.locator("#help .call")).to_have_attribute("href", "tel:911")
     await expect(page.locator("#help-text")).to_be_visible()

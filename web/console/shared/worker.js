@@ -33,7 +33,10 @@ export function serve(kept, branding) {
     if (event.request.method !== "GET" || origin !== location.origin) {
       return;
     }
-    if (pathname.startsWith("/web/")) {
+    if (pathname === "/" && event.request.mode === "navigate") {
+      // The server would send her there too.
+      event.respondWith(Response.redirect("/walk"));
+    } else if (pathname.startsWith("/web/")) {
       event.respondWith(storedFile(event.request));
     } else if (kept.includes(pathname)) {
       event.respondWith(storedPage(event, pathname));
