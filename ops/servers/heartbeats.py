@@ -25,6 +25,13 @@ def expect(programs: Collection[str], host: str | None = None) -> None:
         connection.execute(_LIST, arguments)
 
 
+def forget(program: str) -> None:
+    """Tell the database that this host no longer has a program. If that fails, `expect` does it."""
+    with suppress(psycopg.Error), maintenance.connect() as connection:
+        connection.execute("set lock_timeout = '2s'")
+        connection.execute("select ops.forget_programs(%s, %s)", [this_host(settings()), program])
+
+
 def silent() -> set[str]:
     """Return this host's dead or frozen programs, or none if the database cannot tell."""
     with suppress(psycopg.Error), maintenance.connect() as connection:

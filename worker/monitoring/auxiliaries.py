@@ -9,7 +9,7 @@ from xmlrpc.client import Error, ServerProxy
 from supervisor.xmlrpc import SupervisorTransport
 
 _WATCHED = {
-    *("gateway", "mirror", "playground", "model-stand-in"),
+    *("gateway", "mirror", "reviver", "playground", "model-stand-in"),
     *("etcd", "patroni", "patroni-analysts", "guard", "backup-watcher"),
 }
 """PostgreSQL and Redis are left out, because they have concerns of their own."""

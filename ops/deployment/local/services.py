@@ -21,6 +21,7 @@ from ops.servers import roll as rolling
 from ops.servers.ports import listens
 from ops.servers.processes import LANE, PLAYGROUND, STAND_IN
 from ops.servers.roll import Member
+from ops.servers.supervision import REVIVER
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
@@ -118,7 +119,7 @@ def start_ours(
     supervisor = profile.supervisor
     running = _running(profile) if earlier is None else earlier
     _launch_ours(profile)
-    heartbeats.expect(profile.programs)
+    heartbeats.expect([*profile.programs, REVIVER])
     silent = heartbeats.silent() if profile.nodes else set()
     titles = {"routing": "Route engine", "api": "API and live gateways", "worker": "Workers"}
     for package, title in titles.items():

@@ -18,7 +18,7 @@ from ops.deployment.local import (
 )
 from ops.deployment.local.profile import Profile, find_profile
 from ops.deployment.local.programs import supervisors_configuration
-from ops.servers import connections
+from ops.servers import connections, heartbeats
 from ops.servers.counts import Budget
 from ops.servers.ports import refuse_taken_ports
 from ops.servers.processes import PLAYGROUND
@@ -156,6 +156,9 @@ def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
             _require_consent(profile, what, restart)
         with step("Applying the new list of programs"):
             supervisor.update(configuration)
+            # The next steps can take longer than a stopped program may be away.
+            for name in set(affected) - set(kept):
+                heartbeats.forget(name)
     if supervisor.runs:
         supervisor.start_process(REVIVER)
         down = {process.name for process in supervisor.processes() if not process.runs}
