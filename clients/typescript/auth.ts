@@ -18,6 +18,8 @@ const REFUSED = /^(PGRST30.|SR041|SR230)$/;
 
 const hasCode = (error: unknown, codes: RegExp) => error instanceof SafeRouteError && codes.test(error.code);
 /** The status is 401, because signing in helps and a better network does not. */
+/** A refresh reports every ended session as SR041, and names a deletion in its details. */
+const isDeleted = (error: unknown) => error instanceof SafeRouteError && [error.code, error.details].includes("SR230");
 const unreadable = () => new SafeRouteError(401, "", "The storage of this device cannot be read. Sign in again.");
 
 /** These functions let the queue send a person's calls while it has her token. */
@@ -180,13 +182,13 @@ export class Auth {
     let token = (isSos && caller.person && (await this.#lastToken())) || (await this.token());
     try {
       return await sendAsCaller(token).catch(async (error) => {
-        const renewed = token && hasCode(error, REFUSED) && (await this.token(token));
+        const renewed = token && hasCode(error, REFUSED) && (this.#provider || !isDeleted(error)) && (await this.token(token));
         if (!renewed || renewed === token) throw error;
         token = renewed;
         return sendAsCaller(token);
       });
     } catch (error) {
-      if (token && hasCode(error, ENDED)) await this.#end(token);
+      if (token && hasCode(error, ENDED)) await this.#end(token, error);
       throw error;
     }
   }
@@ -210,15 +212,18 @@ export class Auth {
       if (tokens && (await isCurrent())) await this.#keep(tokens);
     } catch (error) {
       if (!hasCode(error, ENDED)) throw error;
-      await this.#end(access);
+      await this.#end(access, error);
     }
     return (await this.#session())?.access ?? null;
   }
 
-  async #end(access: string): Promise<void> {
+  async #end(access: string, error: unknown): Promise<void> {
     if (!this.#provider) {
       if ((await this.#session())?.access !== access) return;
-      await Promise.all([this.#values.write("ended-session", access), this.#values.write("session", undefined)]);
+      // An ended session's token can still call for help, but that of a deleted account would only show that she had one.
+      const kept = isDeleted(error) ? "" : access;
+      const erased = kept ? ["session"] : ["session", "current-walk", "current-alert"];
+      await Promise.all([this.#values.write("ended-session", kept), ...erased.map((key) => this.#values.write(key, undefined))]);
     }
     this.#announce(access);
   }

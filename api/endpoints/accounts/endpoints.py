@@ -108,8 +108,10 @@ class Auth(AccountRoutes, AccessRoutes):
         # Query the account before rotating the refresh token. If the database is down, the request
         # then fails before the token is used up, and the client can retry with it.
         if not await self._has_account(request, token.user_id):
+            # A deletion ends the sessions. If this one lives, a restore has lost the account.
+            is_deleted = not await sessions.exists(token.user_id, token.session_id)
             await sessions.end_all(token.user_id)
-            raise self._refusal("SR041")
+            raise self._catalogue.contents.error("SR041", "SR230" if is_deleted else None)
         token, successor = await sessions.refresh(text)
         return self._tokens_of(token.user_id, token.session_id, successor, 200)
 

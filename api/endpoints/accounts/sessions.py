@@ -204,6 +204,10 @@ class Sessions:
         removed: Any = await self._redis.hdel(sessions_key(user_id), session_id)
         return bool(removed)
 
+    async def exists(self, user_id: str, session_id: str) -> bool:
+        """Return whether a session has not been ended."""
+        return bool(await self._redis.hexists(sessions_key(user_id), session_id))
+
     async def end_all(self, user_id: str, but: str | None = None) -> None:
         """End all of a person's sessions, except the one with the id `but`."""
         await self._run(_KEEP_ONE, user_id, but or "")

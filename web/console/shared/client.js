@@ -724,6 +724,7 @@ var LOCK_MS = 2e3;
 var ENDED = /^(SR041|SR230)$/;
 var REFUSED = /^(PGRST30.|SR041|SR230)$/;
 var hasCode = (error, codes) => error instanceof SafeRouteError && codes.test(error.code);
+var isDeleted = (error) => error instanceof SafeRouteError && [error.code, error.details].includes("SR230");
 var unreadable = () => new SafeRouteError(401, "", "The storage of this device cannot be read. Sign in again.");
 var Auth = class {
   #http;
@@ -857,13 +858,13 @@ var Auth = class {
     let token = isSos2 && caller.person && await this.#lastToken() || await this.token();
     try {
       return await sendAsCaller(token).catch(async (error) => {
-        const renewed = token && hasCode(error, REFUSED) && await this.token(token);
+        const renewed = token && hasCode(error, REFUSED) && (this.#provider || !isDeleted(error)) && await this.token(token);
         if (!renewed || renewed === token) throw error;
         token = renewed;
         return sendAsCaller(token);
       });
     } catch (error) {
-      if (token && hasCode(error, ENDED)) await this.#end(token);
+      if (token && hasCode(error, ENDED)) await this.#end(token, error);
       throw error;
     }
   }
@@ -883,14 +884,16 @@ var Auth = class {
       if (tokens && await isCurrent()) await this.#keep(tokens);
     } catch (error) {
       if (!hasCode(error, ENDED)) throw error;
-      await this.#end(access);
+      await this.#end(access, error);
     }
     return (await this.#session())?.access ?? null;
   }
-  async #end(access) {
+  async #end(access, error) {
     if (!this.#provider) {
       if ((await this.#session())?.access !== access) return;
-      await Promise.all([this.#values.write("ended-session", access), this.#values.write("session", void 0)]);
+      const kept = isDeleted(error) ? "" : access;
+      const erased = kept ? ["session"] : ["session", "current-walk", "current-alert"];
+      await Promise.all([this.#values.write("ended-session", kept), ...erased.map((key) => this.#values.write(key, void 0))]);
     }
     this.#announce(access);
   }
