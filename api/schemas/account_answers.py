@@ -75,6 +75,7 @@ COMPONENTS: dict[str, Schema] = {
 
 SUBJECTS: dict[str, dict[str, Schema]] = {
     _SUBJECT: {
+        "sign_up_policy": record(state=one_of("open", "closed", "limited"), domains=list_of(TEXT)),
         "save_place": ref("SavedPlace"),
         "my_places": list_of(ref("SavedPlace")),
         "remove_place": {},

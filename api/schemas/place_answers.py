@@ -33,6 +33,7 @@ COMPONENTS: dict[str, Schema] = {
         text=TEXT,
         city=TEXT,
         city_name=TEXT,
+        address=nullable(TEXT),
         **nullables(TEXT, "street", "cross_street", "park", "area", "country", "emergency_number"),
     ),
     "HelpNearby": record(

@@ -209,6 +209,7 @@ class Story:
         robin.call("set_walk_note", **journey, note="Taxi 7AB 123")
         robin.call("my_watches")
         robin.call("local_facts", time_zone="Asia/Calcutta")
+        robin.call("sign_up_policy")
         robin.call("replace_route", **journey, route=ROUTE)
         robin.call("check_in", **journey)
         for minutes in (18, 25, 40, 60):  # No position arrives meanwhile.

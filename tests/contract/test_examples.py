@@ -12,7 +12,7 @@ from tests.support.serving import Api, bearer, consistent_client
 
 WITHOUT_TOKEN = """
     safe_routes safest_departure route_safety reachable_safely risk_at crimes_near help_nearby
-    place_at search_places search_streets local_facts cities
+    place_at search_places search_streets local_facts cities sign_up_policy
 """
 AN_EVENING = """
     save_place add_contact update_contact reorder_contacts add_tracker add_device remove_endpoint

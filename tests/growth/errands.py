@@ -41,6 +41,7 @@ def _maps(town: MeteredTown, zoe: Walker) -> None:
     run("api.cities")
     run("api.reopen_way", run("api.close_way", LON, LAT)["closure_id"])
     run("api.local_facts", None, LON, LAT)
+    run("api.sign_up_policy")
     run("api.reachable_safely", LON, LAT, 2)
     run("api.search_places", "station", LON, LAT)
     run("api.search_streets", "street")

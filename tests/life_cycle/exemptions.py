@@ -8,6 +8,7 @@ _REASONS = {
         GET /outside-routes, POST /outside-routes, GET /tiles, GET /tiles/{layer}.json,
         GET /tiles/{layer}/{z}/{x}/{y}.mvt, api.local_facts
     """,
+    "It returns a setting of the operator.": "api.sign_up_policy",
     "Saved places and incident reports have no connection with alerts or watches.": """
         api.save_place, api.my_places, api.remove_place, api.report_incident,
         api.my_incident_reports, api.withdraw_incident_report

@@ -8,6 +8,7 @@ the wrong content is not cached.
 
 import asyncio
 import gzip
+import json
 import re
 from functools import cache
 from hashlib import sha256
@@ -19,6 +20,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from api.shared.errors import no_such_path
+from common import languages
 from common.system import listings
 from common.system.paths import FILES
 
@@ -32,6 +34,9 @@ TYPES = {
 }
 _NOT_SERVED = {"api-page", "manual", "node_modules", "playground"}
 _IMPORT = re.compile(r' from "(\.[\w./-]+\.js)";$', re.MULTILINE)
+LATE_TEXTS = ("place-kinds", "records")
+"""The tables of `pages.toml` that a page fetches when it needs them, in one language."""
+_JSON = "application/json"
 CACHE_FOREVER = "public, max-age=31536000, immutable"
 
 
@@ -44,6 +49,10 @@ class WebFiles:
             path.relative_to(FOLDER).as_posix(): path.read_bytes()
             for path in listings.below(FOLDER, "*")
             if path.suffix in TYPES and _NOT_SERVED.isdisjoint(path.relative_to(FOLDER).parts)
+        } | {
+            f"console/texts/{table}.{code}.json": json.dumps(texts[table]).encode()
+            for code, texts in languages.read("pages").items()
+            for table in LATE_TEXTS
         }
         digest = sha256()
         for name, content in self._files.items():
@@ -88,7 +97,7 @@ class WebFiles:
         content = (
             await asyncio.to_thread(self._compress, name) if accepts_gzip else self._files[name]
         )
-        return Response(content, headers=headers, media_type=TYPES[Path(name).suffix])
+        return Response(content, headers=headers, media_type=TYPES.get(Path(name).suffix, _JSON))
 
 
 @cache

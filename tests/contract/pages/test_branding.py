@@ -97,8 +97,14 @@ async def test_a_refused_sign_up_says_why(town: Town, phone: Phone, state, domai
         await phone.page.goto(f"{phone.url}/contacts")
         await phone.page.locator("#account").click()
         await phone.tap("New account")
-        await phone.page.locator("#address").fill("ana@mail.example")
-        await phone.tap("Send me a code")
-        await expect(phone.page.locator("#sign-in-trouble")).to_contain_text(says)
+        dialog = phone.page.get_by_role("dialog")
+        await expect(dialog.get_by_role("status")).to_contain_text(says)
+        assert "phone number" not in (await dialog.inner_text()).lower()
+        if state == "limited":
+            await dialog.get_by_label("E-mail", exact=True).fill("ana@mail.example")
+            await phone.tap("Send me a code")
+            await expect(dialog.get_by_role("alert")).to_contain_text(says)
+        await phone.tap("Sign in")
+        await expect(dialog.get_by_label("Phone number or e-mail")).to_be_visible()
     finally:
         town.database.execute(change, ["open", []])

@@ -118,7 +118,7 @@ async def test_a_user_changes_language_exports_and_deletes_the_account(
     dialog = page.get_by_role("dialog")
     await dialog.get_by_label("Passwort").fill("not the password")
     await page.keyboard.press("Enter")
-    await expect(dialog.get_by_role("alert")).to_contain_text("falsch")
+    await expect(dialog.get_by_role("alert")).to_have_text("Das Passwort ist falsch.")
     await assert_accessible(page)
     await dialog.get_by_label("Passwort").fill(PASSWORD)
     await page.keyboard.press("Enter")

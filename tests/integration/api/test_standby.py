@@ -53,6 +53,7 @@ CALLS: dict[str, dict[str, Any]] = {
     "my_watches": {},
     "local_facts": {"time_zone": "Asia/Calcutta"},
     "my_reports": {},
+    "sign_up_policy": {},
     "safety_check": {},
     "reachable_safely": {"lon": LON, "lat": LAT, "at": FRIDAY_NIGHT},
     "operator_limits": {},

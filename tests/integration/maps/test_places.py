@@ -109,6 +109,28 @@ def test_the_files_places_are_found(shared_db: psycopg.Connection, query: str, n
 
 
 @pytest.mark.parametrize(
+    ("language", "notice"),
+    [("de-AT", "Hausnummer 999 ist nicht"), ("it", "House number 999 is"), (None, "House number")],
+)
+def test_a_notice_is_in_her_language(
+    shared_db: psycopg.Connection, language: str | None, notice: str
+) -> None:
+    found = ask(shared_db, "api.search_places('rantakatu 999', language => %s)", language)
+    assert found[0]["notice"].startswith(notice)
+
+
+def test_a_found_house_keeps_its_address_unless_the_position_is_coarse(
+    shared_db: psycopg.Connection,
+) -> None:
+    house = ask(shared_db, "api.search_places('rantakatu 9')")[0]
+    place_at = "api.place_at(%s, %s, 'en', %s)"
+    address = ask(shared_db, place_at, house["lon"], house["lat"], "exact")["address"]
+    assert address == "Rantakatu 7-9", "the building has both numbers"
+    assert ask(shared_db, place_at, house["lon"], house["lat"], "street")["address"] is None
+    assert ask(shared_db, place_at, house["lon"], house["lat"] + 1e-4, "exact")["address"] is None
+
+
+@pytest.mark.parametrize(
     ("x", "text"),
     [
         (2.5, "Rantakatu near B 999, Merelä"),

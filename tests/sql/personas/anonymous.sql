@@ -9,7 +9,7 @@ select set_eq(
         'api.connect_messenger', 'api.disconnect_messenger', 'api.alert_by_link', 'api.acknowledge_by_link', 'api.resolve_by_link',
         'api.resume_by_link',
         'api.check_in_by_link', 'api.warning_by_link', 'api.record_points_by_link', 'api.cities', 'api.search_streets',
-        'api.search_places', 'api.place_at', 'api.local_facts', 'api.help_nearby'
+        'api.search_places', 'api.place_at', 'api.local_facts', 'api.help_nearby', 'api.sign_up_policy'
     ],
     'anonymous callers can call only the public functions and those that are authorised by a link''s token'
 );

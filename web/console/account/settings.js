@@ -7,7 +7,7 @@ import { attempt, confirmed, onSubmit, rowButton } from "../shared/forms.js";
 import { begin, onPerson, signedIn, signOutNow } from "../shared/frame.js";
 import { preference, recall, remember, setPreference } from "../shared/preferences.js";
 import { pushPanel } from "../shared/push.js";
-import { ago, language, list, t, units } from "../shared/words.js";
+import { ago, language, list, onLanguage, t, units } from "../shared/words.js";
 import { setUpTracker } from "../walk/tracker-setup.js";
 import { deleteAccount, exportData, myAccount, setMessageLanguage } from "./own-account.js";
 import { person } from "./session.js";
@@ -68,6 +68,7 @@ begin();
 byId("enter").onclick = () => signedIn("");
 byId("safety-open").onclick = () => location.replace("/safety");
 byId("notifications").append(pushPanel());
+onLanguage(() => byId("notifications").lastChild?.replaceWith(pushPanel()));
 byId("add-tracker").onclick = () => attempt("trackers-trouble", () => setUpTracker().then(showTrackers));
 
 byId("language").onchange = () => attempt("display-trouble", changeLanguage);

@@ -1,5 +1,6 @@
 // The dialog to sign in, sign up, or take another password.
 
+import { rpc } from "../shared/call.js";
 import { showDialog } from "../shared/dialog.js";
 import { byId, make, say } from "../shared/dom.js";
 import { addressArgument } from "./own-account.js";
@@ -12,6 +13,8 @@ const dialog = byId("sign-in");
 // Which form is shown: sign_in, or sign_up and reset_password, which need a code first.
 let form = "sign_in";
 let isCodeSent = false;
+// Who may sign up. Until the server has said so, the form offers everything, and the server refuses what it must.
+let policy = { state: "open", domains: [] };
 
 const address = async () => addressArgument(await withCallingCode(byId("address").value));
 
@@ -21,11 +24,28 @@ function show(name) {
   draw();
 }
 
+function drawPolicy() {
+  const state = form === "sign_up" ? policy.state : "open";
+  const notices = { open: "", closed: t("error_SR055"), limited: t("error_SR056", { details: policy.domains.join(", ") }) };
+  say(byId("sign-up-policy"), notices[state]);
+  byId("address-label").textContent = t(state === "limited" ? "email_address" : "address");
+  byId("address").inputMode = state === "limited" ? "email" : "";
+  byId("address-field").hidden = byId("sign-in-go").hidden = state === "closed";
+  byId("sign-up-consent").hidden = form !== "sign_up" || isCodeSent || state === "closed";
+  byId("sign-up-sms").hidden = state !== "open";
+}
+
+async function showSignUp() {
+  show("sign_up");
+  policy = await rpc("sign_up_policy", {}, { bearer: null }).catch(() => policy);
+  drawPolicy();
+}
+
 function draw() {
   const needsPassword = form === "sign_in" || isCodeSent;
   say(byId("sign-in-title"), t(form));
   say(byId("sign-in-trouble"), "");
-  byId("sign-up-consent").hidden = form !== "sign_up" || isCodeSent;
+  drawPolicy();
   say(byId("sign-in-resent"), "");
   byId("code-field").hidden = byId("sign-in-again").hidden = !isCodeSent;
   byId("password-field").hidden = !needsPassword;
@@ -99,7 +119,7 @@ export function signInDialog(why) {
 }
 
 showCallingCode(byId("address"));
-byId("sign-in-other").onclick = () => show(form === "sign_in" ? "sign_up" : "sign_in");
+byId("sign-in-other").onclick = () => (form === "sign_in" ? showSignUp() : show("sign_in"));
 byId("sign-in-forgot").onclick = () => show("reset_password");
 byId("sign-in-close").onclick = () => dialog.close("");
 byId("sign-in-again").onclick = () => attempt(byId("sign-in-again"), sendCode);

@@ -186,7 +186,15 @@ function walkLayers(colours) {
   const part = (name) => ["==", ["get", "part"], name];
   const stroke = (colour, pixels) => ({ "line-color": colour, "line-width": byZoom(12, pixels * 0.7, 15, pixels, 18, pixels * 1.6) });
   return [
-    line("keep-away", "walks", part("keep-away"), { ...stroke(colours.name, 2), "line-dasharray": [2, 2] }),
+    {
+      id: "keep-away-area",
+      type: "fill",
+      source: "walks",
+      filter: part("keep-away"),
+      paint: { "fill-color": colours.closed, "fill-opacity": 0.18 },
+    },
+    line("keep-away-casing", "walks", part("keep-away"), stroke(colours.halo, 5)),
+    line("keep-away", "walks", part("keep-away"), { ...stroke(colours.closed, 3), "line-dasharray": [1.5, 2] }),
     line("other-casing", "walks", part("other"), stroke(colours.otherCasing, 6.5)),
     line("other", "walks", part("other"), stroke(colours.other, 4.5)),
     line("chosen-casing", "walks", part("chosen"), stroke(colours.casing, 11)),

@@ -2,8 +2,11 @@
 
 import { localLayers } from "./local-map.js";
 import { paint, styleOf, UNKNOWN_LAYERS } from "./map-style.js";
+import { TileSources } from "./tile-sources.js";
 
-const NEW_DATA_MS = 60000;
+const CLOSURES_MS = 60000;
+const RETRY_MS = 3000;
+const LONGEST_RETRY_MS = 60000;
 const STREETS_FROM = 13;
 const OWN_STYLE_MS = 3000;
 const TYPING_MS = 700;
@@ -11,21 +14,9 @@ const night = matchMedia("(prefers-color-scheme: dark)");
 const LIBRARY = "../../vendor/maplibre-gl";
 const EMPTY = { type: "FeatureCollection", features: [] };
 
-// The address of tiles changes with their data. It names the public address, which this page may not have.
-async function tilesOf(layer, hour, city) {
-  const query = new URLSearchParams({ ...(hour !== null && { hour }), ...(city && { city }) });
-  const answer = await fetch(`/tiles/${layer}.json?${query}`);
-  if (!answer.ok) {
-    return null;
-  }
-  const { tiles, minzoom, maxzoom, attribution } = await answer.json();
-  const here = tiles.map((tile) => tile.replace(/^https?:\/\/[^/]+/, location.origin));
-  return { type: "vector", tiles: here, minzoom, maxzoom, attribution };
-}
-
 // Resolves to the operator's own map style, or to null if there is none or it does not load in time.
 async function ownStyle() {
-  const { style } = await (await fetch("/tiles")).json();
+  const { style } = await (await fetch("/tiles", { signal: AbortSignal.timeout(OWN_STYLE_MS) })).json();
   const found = style ? await (await fetch(style, { signal: AbortSignal.timeout(OWN_STYLE_MS) })).json() : null;
   return found?.layers && found.sources ? found : null;
 }
@@ -37,9 +28,26 @@ function loadStyles() {
       link.rel = "stylesheet";
       link.href = new URL(file, import.meta.url);
       document.head.append(link);
-      return new Promise((resolve) => (link.onload = link.onerror = resolve));
+      return new Promise((resolve, reject) => Object.assign(link, { onload: resolve, onerror: reject }));
     }),
   );
+}
+
+// Load MapLibre and its styles. With `onfail`, call that after each failure and try again.
+async function loadLibrary(onfail) {
+  for (let failures = 0; ; failures++) {
+    try {
+      // A browser remembers a failed import, so each retry needs another address.
+      const [gl] = await Promise.all([import(`${LIBRARY}/maplibre-gl.mjs${failures ? `?retry=${failures}` : ""}`), loadStyles()]);
+      return gl;
+    } catch (error) {
+      if (!onfail) {
+        throw error;
+      }
+      onfail();
+      await new Promise((resolve) => setTimeout(resolve, Math.min(RETRY_MS * 2 ** failures, LONGEST_RETRY_MS)));
+    }
+  }
 }
 
 // Somebody may have begun to type before this script was there.
@@ -54,31 +62,22 @@ async function typingPauses() {
 }
 
 // Resolves to null if this browser cannot draw one. `isPlain` says for the map's centre whether to leave streets without crime data unmarked.
-/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, hasRisks?: boolean, onclick?: Function, ondrag?: Function, isPlain?: Function}} options */
-export async function openMap(container, { label, city, bounds, centre, hour = null, hasRisks = true, onclick, ondrag, isPlain }) {
+/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, hasRisks?: boolean, onclick?: Function, ondrag?: Function, isPlain?: Function, onstate?: (isComplete: boolean) => void, onfail?: () => void}} options */
+export async function openMap(container, { label, city, bounds, centre, hour = null, hasRisks = true, onclick, ondrag, isPlain, onstate, onfail }) {
   await typingPauses();
   if (!document.createElement("canvas").getContext("webgl2")) {
     return null;
   }
-  const [gl, ...sources] = await Promise.all([
-    import(`${LIBRARY}/maplibre-gl.mjs`),
-    tilesOf("streets", null, city),
-    hasRisks ? tilesOf("risk", hour, city) : undefined,
-    hasRisks ? tilesOf("incidents", null, city) : undefined,
-    tilesOf("base", null, city),
-    tilesOf("local", null, city),
-    ownStyle().catch(() => null),
-    loadStyles(),
-  ]);
+  const layers = ["streets", "base", "local", ...(hasRisks ? ["risk", "incidents"] : [])];
+  const sources = new TileSources(layers, { city, hour, onstate });
+  const [gl, own] = await Promise.all([loadLibrary(onfail), ownStyle().catch(() => null), sources.renew()]);
   await typingPauses();
-  return new WalkMap(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, isPlain, sources });
+  return new WalkMap(gl, container, { label, bounds, centre, onclick, ondrag, isPlain, sources, own });
 }
 
 class WalkMap {
   #gl;
   #map;
-  #city;
-  #hour;
   #departure = null;
   #sources;
   #ownStyle;
@@ -86,14 +85,12 @@ class WalkMap {
   #data = { walks: EMPTY, way: EMPTY };
   #markers = new Map();
   #labels = [];
+  #failedTiles = {};
   #markerLists = new Map();
 
-  constructor(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, isPlain, sources }) {
-    const [streets, risk, incidents, base, local, own] = sources;
+  constructor(gl, container, { label, bounds, centre, onclick, ondrag, isPlain, sources, own }) {
     this.#gl = gl;
-    this.#city = city;
-    this.#hour = hour;
-    this.#sources = { streets, risk, incidents, base, local };
+    this.#sources = sources;
     this.#ownStyle = own;
     this.#map = new gl.Map({
       container,
@@ -131,11 +128,14 @@ class WalkMap {
       this.#map.on("movestart", (event) => event.originalEvent && ondrag());
     }
     night.addEventListener("change", () => this.#map.setStyle(this.#style(), { diff: false }));
-    setInterval(() => document.hidden || this.#renew(), NEW_DATA_MS);
+    setInterval(() => document.hidden || this.#showClosures(), CLOSURES_MS);
+    sources.onchange = (layer) => this.#showSource(layer);
+    this.#map.on("error", (event) => this.#noteError(event));
+    this.#map.on("idle", () => sources.noteIdle());
   }
 
   #style() {
-    return styleOf(paint(night.matches), this.#sources, this.#data, this.#time(), this.#ownStyle);
+    return styleOf(paint(night.matches), this.#sources.all, this.#data, this.#time(), this.#ownStyle);
   }
 
   #time() {
@@ -163,29 +163,33 @@ class WalkMap {
     }
   }
 
-  async #renew() {
-    this.#showClosures();
-    for (const layer of Object.keys(this.#sources).filter((name) => this.#sources[name] !== undefined)) {
-      const source = await tilesOf(layer, layer === "risk" ? this.#hour : null, this.#city).catch(() => null);
-      if (source && source.tiles[0] !== this.#sources[layer]?.tiles[0]) {
-        this.#sources[layer] = source;
-        this.#map.getSource(layer)?.setTiles(source.tiles);
-      }
+  #noteError({ sourceId, tile, error }) {
+    if (tile) {
+      (this.#failedTiles[sourceId] ??= []).push(tile.tileID.canonical);
+      this.#sources.noteFailure(sourceId);
+    } else {
+      console.error(error);
+    }
+  }
+
+  #showSource(layer) {
+    const [source, { tiles }] = [this.#map.getSource(layer), this.#sources.all[layer]];
+    const failed = this.#failedTiles[layer]?.splice(0) ?? [];
+    if (source?.serialize().tiles[0] === tiles[0]) {
+      // Load only those that have failed. Without a network, she would otherwise lose the streets that she has.
+      this.#map.refreshTiles(layer, failed);
+      this.#map.triggerRepaint(); // The event "idle" follows, even if no tile had failed.
+    } else if (source) {
+      source.setTiles(tiles);
+    } else if (!(this.#ownStyle && ["streets", "base"].includes(layer))) {
+      // The style has no layers for a source that was missing.
+      this.#map.setStyle(this.#style(), { diff: false });
     }
   }
 
   // Streets in the colours of this hour of the week.
-  async setHour(hour) {
-    if (hour === this.#hour) {
-      return;
-    }
-    this.#hour = hour;
-    const risk = await tilesOf("risk", hour, this.#city).catch(() => null);
-    // Many hours have the same tiles.
-    if (risk && this.#hour === hour && risk.tiles[0] !== this.#sources.risk?.tiles[0]) {
-      this.#sources.risk = risk;
-      this.#map.getSource("risk")?.setTiles(risk.tiles);
-    }
+  setHour(hour) {
+    this.#sources.setHour(hour);
   }
 
   #set(name, features) {
@@ -198,14 +202,28 @@ class WalkMap {
     this.#set("walks", features);
   }
 
-  // Replace the routes' labels. Each has an `element`, which stands above the point `at`.
+  // Replace the routes' labels. Each has an `element`, which stands above the point `at`, or below it if `isBelow`.
   setLabels(labels) {
     for (const label of this.#labels) {
       label.remove();
     }
-    this.#labels = labels.map(({ at, element }) =>
-      new this.#gl.Marker({ element, anchor: "bottom", offset: [0, -8] }).setLngLat([at.lon, at.lat]).addTo(this.#map),
+    this.#labels = labels.map(({ at, element, isBelow }) =>
+      new this.#gl.Marker({ element, anchor: isBelow ? "top" : "bottom", offset: [0, isBelow ? 8 : -8] }).setLngLat([at.lon, at.lat]).addTo(this.#map),
     );
+  }
+
+  // Where a point is on the screen: {x, y} in pixels.
+  project({ lon, lat }) {
+    return this.#map.project([lon, lat]);
+  }
+
+  // Call `listener` whenever the map has come to rest at another zoom.
+  onZoom(listener) {
+    this.#map.on("zoomend", listener);
+  }
+
+  get isMoving() {
+    return this.#map.isMoving();
   }
 
   get metresPerPixel() {

@@ -91,14 +91,14 @@ export class Comparison {
 
   /** Show the chosen route's warnings and directions, and fetch its guidance if that is missing. */
   draw() {
-    const { properties } = this.#chosen;
+    const { properties, geometry } = this.#chosen;
     const card = byId("cards").children[this.#answer.features.indexOf(this.#chosen)];
     /** @type {HTMLInputElement} */ (card.querySelector("input")).checked = true;
     byId("chosen-gain").textContent = card.querySelector(".gain")?.textContent ?? "";
     const { summary, details } = facts(properties, this.#answer);
     byId("facts").replaceChildren(...summary);
     byId("details").replaceChildren(...details);
-    byId("steps").replaceChildren(...steps(properties));
+    byId("steps").replaceChildren(...steps(properties, geometry.coordinates));
     this.#addGuidance(this.#chosen);
   }
 
@@ -115,7 +115,7 @@ export class Comparison {
     feature.properties = { ...feature.properties, guidance };
     // A newer search may have replaced these routes.
     if (feature === this.#chosen && card?.isConnected) {
-      byId("steps").replaceChildren(...steps(feature.properties));
+      byId("steps").replaceChildren(...steps(feature.properties, feature.geometry.coordinates));
       if (!guidance) {
         byId("details").append(make("li", { class: "soft" }, t("brief_directions")));
       }

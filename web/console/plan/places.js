@@ -3,7 +3,7 @@
 
 import { rpc } from "../shared/call.js";
 import { byId, inputById, make } from "../shared/dom.js";
-import { distance, has, language, reason, t } from "../shared/words.js";
+import { distance, has, language, loadTexts, reason, t } from "../shared/words.js";
 import { named } from "./place-names.js";
 
 export { whereAmI } from "../shared/position.js";
@@ -11,6 +11,20 @@ export { whereAmI } from "../shared/position.js";
 /** @typedef {{name: string, lon: number, lat: number, nameKey?: string}} Place */
 
 const PAUSE_MS = 150;
+/** Results wait at most this long for the words for their kinds. */
+const KINDS_MS = 1000;
+
+/**
+ * Return the words for a result's kind, unless its name says it. The map has thousands of kinds, and the rare ones are only in English.
+ * @param {any} place
+ */
+function kindOf({ kind, nameKey }) {
+  if (nameKey || ["address", "coordinates"].includes(kind)) {
+    return "";
+  }
+  const key = [`place_kind_${kind}`, `nearby_${kind}`].find(has);
+  return key ? t(key) : language === "en" && kind[0].toUpperCase() + kind.slice(1).replaceAll("_", " ");
+}
 
 /** Translate the name of a result that has none on the map, and so is called by its kind in English. @param {any} place */
 function translated(place) {
@@ -144,11 +158,13 @@ export class PlaceField {
     this.#request = new AbortController();
     const { signal } = this.#request;
     const { lon, lat } = this.#near() ?? {};
+    const kinds = loadTexts("place-kinds");
     let whyEmpty = this.#nothingFound ?? t("no_place");
-    const found = await rpc("search_places", { query, lon, lat }, { bearer: null, signal }).catch((error) => {
+    const found = await rpc("search_places", { query, lon, lat, language }, { bearer: null, signal }).catch((error) => {
       whyEmpty = signal.aborted ? "" : reason(error);
       return [];
     });
+    await Promise.race([kinds, new Promise((resolve) => setTimeout(resolve, KINDS_MS))]);
     if (signal.aborted) {
       return;
     }
@@ -167,7 +183,8 @@ export class PlaceField {
   /** @param {any} place A result of search_places. @param {number} i */
   #option(place, i) {
     const missing = place.missing_house_number && t("no_house_number", { number: place.missing_house_number });
-    const details = [place.address, missing || place.notice, place.city_name, place.distance_m !== null && distance(place.distance_m)];
+    const away = place.distance_m !== null && distance(place.distance_m);
+    const details = [kindOf(place), place.address, missing || place.notice, place.city_name, away];
     // Without preventDefault, the input would lose the focus and close the list before the click.
     const events = { onmousedown: (event) => event.preventDefault(), onclick: () => this.#choose(place) };
     return make(

@@ -30,6 +30,7 @@ import { presentPosition, searchForNow } from "./route-for-now.js";
 import { chooseOptions, drawOptionCount } from "./route-options.js";
 import { drawSavedButtons } from "./saved-buttons.js";
 import { isHome, savedPlaces, savePlace } from "./saved-places.js";
+import { showRecords } from "./show-records.js";
 import { findWalks } from "./walks.js";
 
 /** A clock's field reports each digit, so the search waits for the next one. */
@@ -311,7 +312,7 @@ export function planTrip(begin, end) {
  * @param {{lon: number, lat: number}} at
  */
 export function pickOnMap(at) {
-  // Ignore taps once routes are shown, so that a stray tap does not replace the destination.
+  // Once routes are shown, a stray tap must not replace the destination.
   if (mode === "walk" && !routes) {
     (to.place && !origin ? from : to).setPoint(at);
   } else if (mode === "ride" && !to.place) {
@@ -359,6 +360,7 @@ export async function beginPlan() {
   }
   restorePlan();
   onPress("plan-time", changeDeadline);
+  byId("end-records").onclick = () => to.place && showRecords(to.place);
   onPress("save-home", async () => {
     const { place } = to;
     if (place && (await signedIn(t("save_why")))) {

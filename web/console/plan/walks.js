@@ -8,6 +8,7 @@ import { circle, cut } from "../shared/geometry.js";
 import { preference } from "../shared/preferences.js";
 import { distance, language, list, minutes, month, number, t, units } from "../shared/words.js";
 import { isNamed, maneuverIcon, maneuvers } from "../walk/maneuvers.js";
+import { showRecords } from "./show-records.js";
 import { avoidedPlaces, optionsVersion, unmetWishKeys, wishes, wishSentences } from "./wishes.js";
 
 const DAY_MS = 86400000;
@@ -268,16 +269,31 @@ function whyRisky({ from_m, to_m, incidents }) {
   return `${t("has_risky", { distance: distance(to_m - from_m) })} ${counts.length ? t("because", { list: counts.join(", ") }) : ""}`;
 }
 
-/** Return the directions as list items. A risky or isolated stretch is noted at the step in which it begins. @param {any} walk */
-export function steps(walk) {
+/** Return a button that lists what was recorded around the middle of a stretch. @param {any} stretch @param {number[][]} line */
+function recordsButton({ from_m, to_m }, line) {
+  const [lon, lat] = cut(line, (from_m + to_m) / 2, Infinity)[0] ?? line.at(-1);
+  return make(
+    "button",
+    { type: "button", class: "quiet", "aria-haspopup": "dialog", onclick: () => showRecords({ lon, lat }) },
+    t("records_title"),
+  );
+}
+
+/**
+ * Return the directions as list items. A risky or isolated stretch is noted at the step in which it begins.
+ * @param {any} walk
+ * @param {number[][]} line
+ */
+export function steps(walk, line) {
   let walked = 0;
   return maneuvers(walk).map((step) => {
     const begins = walked;
     walked += step.distance;
     const isHere = ({ from_m }) => from_m >= begins - 0.5 && from_m < walked - 0.5;
+    const note = (/** @type {string} */ text) => make("span", { class: "why" }, text);
     const notes = [
-      ...walk.risky_stretches.filter(isHere).map(whyRisky),
-      ...walk.isolated_stretches.filter(isHere).map(({ isolated_m }) => t("has_isolated", { distance: distance(isolated_m) })),
+      ...walk.risky_stretches.filter(isHere).flatMap((stretch) => [note(whyRisky(stretch)), recordsButton(stretch, line)]),
+      ...walk.isolated_stretches.filter(isHere).map(({ isolated_m }) => note(t("has_isolated", { distance: distance(isolated_m) }))),
     ];
     return make(
       "li",
@@ -285,7 +301,7 @@ export function steps(walk) {
       make("svg", { viewBox: "0 0 24 24", "aria-hidden": "true" }, maneuverIcon(step.maneuver)),
       make("span", { class: "what" }, step.maneuver.instruction),
       step.distance ? make("span", { class: "soft" }, stepFacts(step, walk)) : null,
-      notes.map((note) => make("span", { class: "why" }, note)),
+      notes,
     );
   });
 }
@@ -300,11 +316,12 @@ export function steps(walk) {
 export function mapLines(line, walk, others = []) {
   const feature = (part, coordinates) => ({ type: "Feature", properties: { part }, geometry: { type: "LineString", coordinates } });
   const stretches = (part, all = []) => all.map(({ from_m, to_m }) => feature(part, cut(line, from_m, to_m)));
-  return [
-    ...(walk ? avoidedPlaces() : []).map((place) => feature("keep-away", circle(place, place.radius_m))),
+  const area = (ring) => ({ type: "Feature", properties: { part: "keep-away" }, geometry: { type: "Polygon", coordinates: [ring] } });
+  const lines = [
     ...others.map((other) => feature("other", other)),
     feature("chosen", line),
     ...stretches("risky", walk?.risky_stretches),
     ...stretches("isolated", walk?.isolated_stretches),
   ].filter(({ geometry }) => geometry.coordinates.length > 1);
+  return [...(walk ? avoidedPlaces() : []).map((place) => area(circle(place, place.radius_m))), ...lines];
 }

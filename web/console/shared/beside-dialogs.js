@@ -42,7 +42,7 @@ function addSosButtons({ target }) {
   if (dialog && !dialog.querySelector(".dialog-sos")) {
     for (const [id, key] of Object.entries(SOS_BUTTONS)) {
       const onclick = () => pressSos(id, dialog);
-      dialog.append(make("button", { type: "button", class: "dialog-sos danger", "data-instant": true, onclick }, t(key)));
+      dialog.append(make("button", { type: "button", class: "dialog-sos danger", "data-instant": true, "data-t": key, onclick }, t(key)));
     }
   }
 }

@@ -31,6 +31,21 @@ export const t = (key, values = {}) => (words[key] ?? key).replace(/\{(\w+)\}/g,
 /** @param {string} key */
 export const has = (key) => key in words;
 
+/** The files of texts that have been added to those of the page. */
+const loaded = new Set();
+
+/** Add a table of texts that few visits need. Resolves to whether it is there. @param {string} table */
+export async function loadTexts(table) {
+  const [file, known] = [`../texts/${table}.${language}.json`, words];
+  const answer = loaded.has(file) ? null : await fetch(new URL(file, import.meta.url)).catch(() => null);
+  const found = answer?.ok && (await answer.json().catch(() => null));
+  if (found) {
+    Object.assign(known, found);
+    loaded.add(file);
+  }
+  return loaded.has(file);
+}
+
 /** Call `listener` when the open page has changed its language, so that it words again what it has drawn. @param {() => unknown} listener */
 export const onLanguage = (listener) => languageListeners.push(listener);
 

@@ -198,7 +198,7 @@ function draw() {
     guidedLine = line;
     guidedFix = null;
     isFollowing = true;
-    byId("way-steps").replaceChildren(...steps(route));
+    byId("way-steps").replaceChildren(...steps(route, line));
     byId("way-show-steps").hidden = !route;
     if (!route && !byId("way-directions").hidden) {
       openPanel("");

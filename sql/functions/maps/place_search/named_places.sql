@@ -1,4 +1,4 @@
-create or replace function core.named_places(p_query text, p_lon float8, p_lat float8) returns setof core.found_place
+create or replace function core.named_places(p_query text, p_lon float8, p_lat float8, p_language text) returns setof core.found_place
 language plpgsql stable parallel safe security invoker rows 30
 set search_path = core, public, pg_temp
 as $$
@@ -29,7 +29,7 @@ begin
         if v_entry.kind <> 'street' then
             v_missing := v_missing || row(
                 v_entry.city_id, v_entry.name, v_entry.kind, v_entry.lon, v_entry.lat, v_entry.street_address,
-                v_typed, format('House number %s was not found. This is the area.', v_typed), v_match.score
+                v_typed, core.search_notice(p_language, 'only the area', v_typed), v_match.score
             )::core.found_place;
             continue;
         end if;
@@ -44,7 +44,7 @@ begin
         -- neighbourhoods differ so little that every word counts.
         v_other_street := case when not v_match.is_whole_name and (v_country = 'JP' or v_match.other_words is not null and exists (
             select from core.search_synonyms as y where y.word = any(v_match.other_words) and length(y.word) > 1 and y.spellings <> '{}'
-        )) then format('No street of that exact name was found. This is %s.', v_entry.name) end;
+        )) then core.search_notice(p_language, 'other street', v_entry.name) end;
         return query
         with houses as materialized (
             select
@@ -69,9 +69,9 @@ begin
             h.city_id, core.address_text(h.street collate "default", h.house_number, v_country), 'address',
             st_x(h.geom), st_y(h.geom), coalesce(s.instead, s.typed), m.missing,
             nullif(concat_ws(' ',
-                v_other_street, 'House number ' || m.missing || ' is not on the map. This is number ' || h.house_number || '.',
-                case when h.fit = 0.75 then format('%s is only the first part of this house number.', v_typed) end,
-                'This house is nearer to ' || s.instead || ' than to ' || s.typed || '.'), ''),
+                v_other_street, core.search_notice(p_language, 'other number', m.missing, h.house_number),
+                case when h.fit = 0.75 then core.search_notice(p_language, 'part of the number', v_typed) end,
+                core.search_notice(p_language, 'other village', s.instead, s.typed)), ''),
             v_match.score + v_match.number_score * h.fit + case when s.typed is not null and s.instead is null then 0.15 else 0 end
         from houses as h
         cross join lateral core.typed_settlement(h.geom, v_match.other_words) as s
@@ -91,7 +91,7 @@ begin
         limit 1;
         v_missing := v_missing || row(
             v_entry.city_id, v_entry.name, 'street', coalesce(st_x(v_neighbour), v_entry.lon), coalesce(st_y(v_neighbour), v_entry.lat),
-            null, v_typed, format('House number %s is not on the map. This is the street.', v_typed), v_match.score
+            null, v_typed, core.search_notice(p_language, 'only the street', v_typed), v_match.score
         )::core.found_place;
     end loop;
     -- Report a missing house number only if no street of that name has it, because the map may split one street into
@@ -100,6 +100,6 @@ begin
 end
 $$;
 
-comment on function core.named_places(text, float8, float8) is
+comment on function core.named_places(text, float8, float8, text) is
 'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100, and so is an area. An address also has a notice if its street or its village is not the one that was typed.';
-grant execute on function core.named_places(text, float8, float8) to saferoute_api;
+grant execute on function core.named_places(text, float8, float8, text) to saferoute_api;

@@ -1,4 +1,4 @@
-create or replace function core.postcode_notice(p_place core.found_place, p_typed text) returns text
+create or replace function core.postcode_notice(p_place core.found_place, p_typed text, p_language text) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -10,7 +10,7 @@ declare
 begin
     if v_bounds is null then
         return case when exists (select from core.postcodes as p where p.city_id = p_place.city_id)
-            then format('The map of this city does not have the postcode %s.', upper(p_typed)) end;
+            then core.search_notice(p_language, 'unknown postcode', upper(p_typed)) end;
     end if;
     -- A house may have a second postcode, which only the bounds show.
     if p_place.kind = 'address' and not v_bounds && v_at then
@@ -25,12 +25,12 @@ begin
         limit 1;
     end if;
     return case
-        when v_own is not null then format('The map gives this house the postcode %s, not %s.', v_own, upper(p_typed))
-        when not core.expand_metres(v_bounds, 300) && v_at then format('The postcode %s is elsewhere on the map.', upper(p_typed))
+        when v_own is not null then core.search_notice(p_language, 'other postcode', v_own, upper(p_typed))
+        when not core.expand_metres(v_bounds, 300) && v_at then core.search_notice(p_language, 'distant postcode', upper(p_typed))
     end;
 end
 $$;
 
-comment on function core.postcode_notice(core.found_place, text) is
+comment on function core.postcode_notice(core.found_place, text, text) is
 'Returns a notice if a result of the search does not match the postcode that was typed, or else null. A map without postcodes gives none.';
-grant execute on function core.postcode_notice(core.found_place, text) to saferoute_api;
+grant execute on function core.postcode_notice(core.found_place, text, text) to saferoute_api;

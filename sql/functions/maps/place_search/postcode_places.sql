@@ -1,4 +1,4 @@
-create or replace function core.postcode_places(p_query text, p_lon float8, p_lat float8) returns setof core.found_place
+create or replace function core.postcode_places(p_query text, p_lon float8, p_lat float8, p_language text) returns setof core.found_place
 language plpgsql stable parallel safe security invoker rows 10
 set search_path = core, public, pg_temp
 as $$
@@ -35,8 +35,8 @@ begin
             a.city_id, core.address_text(a.street collate "default", a.house_number, (core.city_facts(c)).country), 'address',
             st_x(a.geom), st_y(a.geom), null, m.missing,
             coalesce(
-                'House number ' || m.missing || ' is not on the map. This is number ' || a.house_number || '.',
-                case when min(a.street) over () <> max(a.street) over () then 'This postcode has that number in more than one street.' end),
+                core.search_notice(p_language, 'other number', m.missing, a.house_number),
+                case when min(a.street) over () <> max(a.street) over () then core.search_notice(p_language, 'several streets') end),
             case when m.missing is null then 1.5 else 1.1 end::float8
         from core.addresses as a
         inner join core.cities as c on c.city_id = a.city_id
@@ -75,7 +75,7 @@ begin
                     a.house_number, core.typed_house_number(v_rest, w.words, w.words), w.words, 'plain') > 0.7)
         ) then 0.3 else 0.15 end
     from core.postcodes as p
-    cross join lateral core.typed_places(v_rest, st_x(p.geom), st_y(p.geom)) as f
+    cross join lateral core.typed_places(v_rest, st_x(p.geom), st_y(p.geom), p_language) as f
     cross join lateral core.expand_metres(p.bounds, 300) as n (near)
     cross join lateral (
         select case
@@ -94,6 +94,6 @@ begin
 end
 $$;
 
-comment on function core.postcode_places(text, float8, float8) is
+comment on function core.postcode_places(text, float8, float8, text) is
 'Returns the results for a query that contains a postcode of the map: the postcode itself, its houses with the typed number, or what the rest of the query finds in its area, with a higher score.';
-grant execute on function core.postcode_places(text, float8, float8) to saferoute_api;
+grant execute on function core.postcode_places(text, float8, float8, text) to saferoute_api;

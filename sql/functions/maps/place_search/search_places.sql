@@ -1,4 +1,4 @@
-create or replace function core.search_places(p_query text, p_near geometry) returns json
+create or replace function core.search_places(p_query text, p_near geometry, p_language text) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -25,7 +25,7 @@ begin
     perform core.refuse_swapped(p_near);
     v_query := core.ascii_digits(p_query);
     v_text := v_query;
-    v_found := array(select p from core.typed_position(case when v_is_link then core.linked_position(v_query) else v_query end) as p);
+    v_found := array(select p from core.typed_position(case when v_is_link then core.linked_position(v_query) else v_query end, p_language) as p);
     if v_found = '{}' and not v_is_link then
         -- Take the postcode out first, or a part of it would be read as the house number.
         if v_query ~ '[0-9]' then
@@ -35,9 +35,9 @@ begin
         v_found := array(
             select p
             from (
-                select * from core.typed_places(v_text, v_lon, v_lat) where v_typed_postcode is null or v_text !~ '^[0-9 ]*[a-z]?$'
+                select * from core.typed_places(v_text, v_lon, v_lat, p_language) where v_typed_postcode is null or v_text !~ '^[0-9 ]*[a-z]?$'
                 union all
-                select * from core.postcode_places(v_query, v_lon, v_lat) where v_query ~ '[0-9]'
+                select * from core.postcode_places(v_query, v_lon, v_lat, p_language) where v_query ~ '[0-9]'
                 union all
                 select * from core.crossings(v_text, v_lon, v_lat)
             ) as f
@@ -68,7 +68,7 @@ begin
                 or v_earlier.score < v_place.score - 0.1
                 or core.flat_distance(v_earlier.lon, v_earlier.lat, v_place.lon, v_place.lat) < 300;
             v_place.address := (core.settlement_at(st_point(v_place.lon, v_place.lat, 4326), '')).area;
-            v_place.notice := 'The map has this address in more than one place.';
+            v_place.notice := core.search_notice(p_language, 'several places');
             v_shown[v_n] := v_place;
             exit;
         end loop;
@@ -76,7 +76,7 @@ begin
     for v_n in 1..cardinality(v_shown) loop
         exit when v_typed_postcode is null;
         v_place := v_shown[v_n];
-        v_place.notice := nullif(concat_ws(' ', v_place.notice, core.postcode_notice(v_place, v_typed_postcode)), '');
+        v_place.notice := nullif(concat_ws(' ', v_place.notice, core.postcode_notice(v_place, v_typed_postcode, p_language)), '');
         v_shown[v_n] := v_place;
     end loop;
     return (
@@ -104,6 +104,6 @@ begin
 end
 $$;
 
-comment on function core.search_places(text, geometry) is
-'Builds the response of api.search_places: at most 10 places, the best first. The distance from p_near (EPSG:4326, may be null) decides between similar matches.';
-grant execute on function core.search_places(text, geometry) to saferoute_api;
+comment on function core.search_places(text, geometry, text) is
+'Builds the response of api.search_places: at most 10 places, the best first. The distance from p_near (EPSG:4326, may be null) decides between similar matches. Notices are in p_language.';
+grant execute on function core.search_places(text, geometry, text) to saferoute_api;

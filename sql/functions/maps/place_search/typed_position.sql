@@ -1,4 +1,4 @@
-create or replace function core.typed_position(p_query text) returns setof core.found_place
+create or replace function core.typed_position(p_query text, p_language text) returns setof core.found_place
 language plpgsql stable parallel safe security invoker rows 1
 set search_path = core, public, pg_temp
 as $$
@@ -40,16 +40,16 @@ begin
         if v_city_id is not null then
             v_lat := v_degrees[2];
             v_lon := v_degrees[1];
-            v_notice := 'The coordinates were read as longitude, latitude: the other way round they are in no imported city.';
+            v_notice := core.search_notice(p_language, 'swapped coordinates');
         end if;
     end if;
     perform core.position(v_lon, v_lat);
     return query select
         v_city_id, round(v_lat::numeric, 5) || ', ' || round(v_lon::numeric, 5), 'coordinates', v_lon, v_lat, null, null,
-        case when v_city_id is null then 'These coordinates are in no imported city.' else v_notice end, 1::float8;
+        case when v_city_id is null then core.search_notice(p_language, 'unmapped coordinates') else v_notice end, 1::float8;
 end
 $$;
 
-comment on function core.typed_position(text) is
+comment on function core.typed_position(text, text) is
 'Parses coordinates that a user typed or pasted, in decimal degrees or in degrees, minutes and seconds, and returns them as a search result. Returns no row for other text. The first number is taken as the latitude, unless the letters N, S, E and W or the locations of the imported cities show that the order is reversed.';
-grant execute on function core.typed_position(text) to saferoute_api;
+grant execute on function core.typed_position(text, text) to saferoute_api;

@@ -20,8 +20,8 @@ create table if not exists core.place_phrases (
     words text not null,
     primary key (language, phrase)
 );
-comment on table core.place_phrases is 'The words that describe a position in each language.';
-comment on column core.place_phrases.phrase is 'The key of the phrase: "a near b" or "near a".';
+comment on table core.place_phrases is 'The words that describe a position, and the notices of the search, in each language.';
+comment on column core.place_phrases.phrase is 'The key of the phrase, such as "a near b".';
 comment on column core.place_phrases.words is 'A template for format().';
 grant select on core.place_phrases to saferoute_api, saferoute_tasks;
 
