@@ -275,7 +275,8 @@ function outcome(alert) {
 // Returns the server's advice in words. That of a call waits for "I'll help", if the page has a button for it.
 function advice(alert) {
   if (isOutlived(alert)) {
-    return (alert.advice === "do_not_call" ? words.hiding + " " : "") + (alert.drill ? words.open_real_alarm : words.open_other_alarm);
+    // The warning comes last, because the emergency number follows it.
+    return (alert.drill ? words.open_real_alarm : words.open_other_alarm) + (alert.advice === "do_not_call" ? " " + words.hiding : "");
   }
   if (isOver && !isUnconfirmed(alert)) {
     return alert.advice === "do_not_call" ? words.hiding : "";
