@@ -42,6 +42,23 @@ async def choose(page: Page, choice: str, headline: str) -> None:
     await assert_accessible(page)
 
 
+async def test_a_pilot_has_its_own_name_and_plays_without_sign_ups(stack: Stack, page: Page) -> None:
+    with stack.connect("owner", "primary") as owner:
+        # Robin has no account yet, unless another test has run before this one.
+        owner.execute("update core.branding set name = 'Night <Walks>'")
+        owner.execute("update core.sign_ups set state = 'limited', domains = '{example.edu}'")
+        owner.commit()
+        try:
+            await page.reload()
+            await expect(page.get_by_role("banner")).to_contain_text("Night <Walks> Playground")
+            await choose(page, "Play a walk", "takes the safest way")
+            await choose(page, "She arrives", "Robin is home")
+        finally:
+            owner.execute("update core.branding set name = default")
+            owner.execute("update core.sign_ups set state = 'open', domains = '{}'")
+            owner.commit()
+
+
 @pytest.mark.parametrize(("choice", "cause"), [("presses SOS", "sos"), ("is late", "overdue")])
 async def test_the_visitor_answers_an_alarm(
     stack: Stack, page: Page, choice: str, cause: str
@@ -68,15 +85,20 @@ async def test_the_visitor_answers_an_alarm(
         assert owner.execute(newest).fetchone() == (cause, "resolved", True)
 
 
-async def test_sam_sees_that_he_has_closed_the_alarm(page: Page) -> None:
+async def test_the_story_follows_an_alarm_that_sam_closes_and_reopens(page: Page) -> None:
     await choose(page, "Play a walk", "takes the safest way")
     await choose(page, "presses SOS", "may need help")
     await page.get_by_role("button", name="Answer as Sam").click()
-    his_page = page.frame_locator("iframe")
-    for button in ("#care", "#safe", "#safe_yes"):
-        await his_page.locator(button).press("Enter")
-    await expect(page.get_by_role("heading", level=1)).to_have_text("Robin is safe")
-    await expect(his_page.get_by_role("heading", level=1)).to_contain_text("is safe")
+    his_page, headline = page.frame_locator("iframe"), page.get_by_role("heading", level=1)
+    for buttons, story, his_title in (
+        (("#care", "#safe", "#safe_yes"), "Sam says that Robin is safe", "is safe"),
+        (("#reopen",), "Robin may need help", "needs help"),
+        (("#safe", "#safe_yes"), "Sam says that Robin is safe", "is safe"),
+    ):
+        for button in buttons:
+            await his_page.locator(f"{button}:enabled:visible").press("Enter")
+        await expect(headline).to_have_text(story)
+        await expect(his_page.get_by_role("heading", level=1)).to_contain_text(his_title)
     await choose(page, "Play a walk", "takes the safest way")
     await expect(page.locator("iframe")).to_have_count(0)
     await choose(page, "She arrives", "Robin is home")

@@ -17,9 +17,11 @@ const STAGES = {
   stopped: ["Robin has stopped", "The story skips ahead to the time at which she should be home."],
   late: ["Robin is late", "The platform asks her first. Here she has 5 seconds to answer, instead of 5 minutes."],
   overdue: ["Robin does not answer", "She gets a last warning before her contacts are alerted."],
-  alarm: ["Robin may need help", "Now you are Sam. Open his link, and say that you will help."],
+  alarm: ["Robin may need help", "Now you are Sam. When his message comes, open its link and say that you will help."],
   answered: ["{helper} is helping", "The alarm is answered. Robin is told, and the escalation pauses."],
-  safe: ["Robin is safe", "The alarm is over. Her contacts get the all-clear, unless they closed it themselves."],
+  closed: ["{closer} says that Robin is safe", "The alarm is closed. A contact who knows better can still reopen it."],
+  safe: ["Robin is safe", "The alarm is over, and her contacts get the all-clear."],
+  ended: ["The alarm is over", "It can no longer be reopened."],
   failed: ["The walk has stopped", ""],
 };
 
@@ -44,8 +46,9 @@ function showStrip({ calls, partitions }) {
 
 function showStory(state) {
   const [headline, detail] = STAGES[state.stage];
+  const names = { helper: state.helpers[0], closer: state.closed_by };
   byId("story").dataset.stage = state.stage;
-  say(byId("headline"), headline.replace("{helper}", state.helpers[0] ?? "A contact"));
+  say(byId("headline"), headline.replace(/\{(\w+)\}/, (_, who) => names[who] ?? "A contact"));
   say(byId("detail"), state.error || detail);
   for (const button of buttons) {
     button.hidden = !state.choices.includes(button.value);

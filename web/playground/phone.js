@@ -1,11 +1,14 @@
 // @ts-check
 // Sam's phone: his messages, and the real page that the link of an alarm opens.
 
-import { buttonById, byId, make } from "../console/shared/dom.js";
+import { buttonById, byId, make, say } from "../console/shared/dom.js";
 import { ownLinks, showMessages } from "./messages.js";
 
 /** Sam's page stays open after the alarm, because it is his only confirmation if he has closed the alarm himself. */
-const STAGES_WITH_PAGE = ["alarm", "answered", "safe"];
+const STAGES_WITH_PAGE = ["alarm", "answered", "closed", "safe", "ended"];
+const CALM_STAGES = ["idle", "starting", "walking", "arriving"];
+const CALM = "Sam is Robin’s emergency contact. His phone stays quiet while all is well.";
+const NOT_REACHED = "No message has reached Sam yet. If none comes, run “saferoute check” to see whether the workers are running.";
 
 /** @param {string} link */
 const isAlarm = (link) => new URL(link).pathname === "/alert";
@@ -31,7 +34,7 @@ export function showPhone({ stage, walk, messages }) {
     open();
   }
   showMessages(byId("texts"), messages);
-  byId("quiet-phone").hidden = messages.length > 0;
+  say(byId("quiet-phone"), messages.length ? "" : CALM_STAGES.includes(stage) ? CALM : NOT_REACHED);
   byId("answer").hidden = stage !== "alarm";
   buttonById("answer").disabled = !link || !byId("friend").hidden;
   byId("answer").onclick = () => open(link);

@@ -9,13 +9,22 @@ from typing import Any, Self
 from uuid import uuid4
 
 import httpx
+import psycopg
+from argon2 import PasswordHasher
 
 from common.settings import settings
 from ops.cli.demo.mail import Mail, Message
 from ops.shared.errors import OperatorError
+from ops.shared.trial import is_trial
 from saferoute_client import FileStorage, SafeRoute, SafeRouteError
 
 PHONES = {"Robin": "+442079460101", "Sam": "+442079460102"}
+_SIGN_UP_REFUSALS = ("SR055", "SR056")
+_ADD_ACCOUNT = """
+insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
+values (core.uuid_v7(), %s, now(), %s, 'en')
+on conflict do nothing
+"""
 
 
 class Person:
@@ -46,10 +55,7 @@ class Person:
         except SafeRouteError as error:
             if error.status != 401:
                 raise
-            since = time.time()
-            await auth.request_code(phone=phone, purpose="sign_up")
-            code = (await self._mail.wait(phone, since))["code"]
-            await auth.sign_up(phone=phone, password=password, code=code or "")
+            await self._sign_up(password)
 
     async def token(self) -> str:
         """Return a valid access token, or an empty text if the person is not signed in."""
@@ -64,6 +70,25 @@ class Person:
         await self.call("end_all_alerts")
         for watch in await self.call("my_watches"):
             await self.call("end_journey", journey_id=watch["journey_id"])
+
+    async def _sign_up(self, password: str) -> None:
+        """Sign up with a code. If a trial has limited its sign-ups, add the account directly."""
+        auth, phone, since = self.api.auth, self.phone, time.time()
+        try:
+            await auth.request_code(phone=phone, purpose="sign_up")
+            code = (await self._mail.wait(phone, since))["code"]
+            await auth.sign_up(phone=phone, password=password, code=code or "")
+        except SafeRouteError as error:
+            if error.code not in _SIGN_UP_REFUSALS:
+                raise
+            if not is_trial(values := settings()):
+                raise OperatorError(
+                    f"The demo cannot sign {self.name} up, because sign-ups are limited or closed. "
+                    "Run it on an installation without a public address or a message provider."
+                ) from error
+            async with await psycopg.AsyncConnection.connect(values.owner_conninfo) as database:
+                await database.execute(_ADD_ACCOUNT, [phone, PasswordHasher().hash(password)])
+            await auth.sign_in(phone=phone, password=password)
 
     def _password(self) -> str:
         """Derive a password that is the same on every run, but differs between installations."""

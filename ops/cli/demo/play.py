@@ -23,7 +23,7 @@ from saferoute_client import SafeRouteError
 _CHOICES = {
     "walking": ("arrive", "late", "sos"),
     **dict.fromkeys(("alarm", "answered"), ("safe",)),
-    **dict.fromkeys(("idle", "arrived", "safe", "failed"), ("start",)),
+    **dict.fromkeys(("idle", "arrived", "closed", "safe", "ended", "failed"), ("start",)),
 }
 """The visitor's choices at each stage. The other stages pass by themselves."""
 _TICK_S = 0.5
@@ -54,18 +54,16 @@ class Play:
         self._outing: Outing | None = None
         self._partitions: list[dict[str, Any]] = []
         self._helpers: list[str | None] = []
+        self._closed_by: str | None = None
         self._task: asyncio.Task[None] | None = None
 
     def choose(self, choice: str) -> bool:
         """Act on the visitor's choice. Return False if it is not on offer."""
         if choice not in self._choices:
             return False
-        if choice == "start":
-            self._stage, self._error, self._outing, self._partitions = "starting", "", None, []
-            self._stopped_at = inf
+        self._choice = choice
+        if self._task is None or self._task.done():
             self._task = asyncio.create_task(self._run())
-        else:
-            self._choice = choice
         return True
 
     def state(self) -> dict[str, Any]:
@@ -89,6 +87,7 @@ class Play:
             "error": self._error,
             "choices": self._choices,
             "helpers": self._helpers,
+            "closed_by": self._closed_by,
             "walk": walk,
             "calls": list(self._calls.values()) if outing else [],
             "partitions": self._partitions,
@@ -107,21 +106,30 @@ class Play:
         return () if self._choice else _CHOICES.get(self._stage, ())
 
     async def _run(self) -> None:
+        """Play a story, and the next one if the visitor asks for it before this one is over."""
+        while self._choice == "start":
+            self._stage, self._error, self._outing, self._partitions = "starting", "", None, []
+            self._choice, self._stopped_at = None, inf
+            await self._play()
+
+    async def _play(self) -> None:
         ending = "failed"
         try:
-            async with asyncio.timeout(_LONGEST_S):
-                ending = await self._tell()
+            async with asyncio.timeout(_LONGEST_S) as patience:
+                ending = await self._tell(patience)
         except (OperatorError, SafeRouteError, psycopg.Error, TimeoutError) as error:
             self._error = str(error) or f"Nobody ended it within {_LONGEST_S // 60} minutes."
             await self._give_up()
         finally:
-            self._stage, self._choice = ending, None
+            self._stage = ending
+            if self._choice != "start":
+                self._choice = None
 
     async def _give_up(self) -> None:
         with suppress(SafeRouteError, TimeoutError):
             await asyncio.wait_for(self._robin.end_everything(), 3)
 
-    async def _tell(self) -> str:
+    async def _tell(self, patience: asyncio.Timeout) -> str:
         """Play the story, and return its last stage."""
         trip, _ = await asyncio.gather(
             asyncio.to_thread(self._trip), meet(self._robin, self._sam, self._mail)
@@ -131,10 +139,11 @@ class Play:
         self._outing = outing = await Outing.start(self._robin, trip)
         await self._walk(outing)
         self._stopped_at = time.time()  # Sam's earlier messages belong to another story.
+        ending = "arrived"
         if self._stage != "arriving":
             raise_alarm = self._be_late if self._choice == "late" else self._press_sos
             if alert_id := await raise_alarm(outing):
-                await self._await_help(alert_id)
+                ending = await self._follow(alert_id, patience)
             else:
                 self._choice = "arrive"
                 await self._walk(outing)
@@ -144,7 +153,7 @@ class Play:
         else:
             await outing.walk.end()
         await outing.walk.received()
-        return "arrived" if self._stage == "arriving" else "safe"
+        return ending
 
     def _trip(self) -> dict[str, float]:
         city = first_route.newest_city(self._conninfo, DEMO_CITY)
@@ -179,9 +188,8 @@ class Play:
         await walk.received()
         soon = datetime.now(UTC) + timedelta(minutes=1)
         while not (alert_id := (watch := await walk.refresh())["alert_id"]):
-            for alert in await self._robin.call("my_alerts", limit=1):
-                if not alert["ended_at"]:
-                    return str(alert["alert_id"])
+            if alert_id := await self._open_alert_id():
+                break
             if walk.state == "ended":
                 raise OperatorError("Robin's walk was ended before its alarm.")
             if walk.state in ("late", "overdue"):
@@ -197,18 +205,39 @@ class Play:
         await alert.received()
         return str(alert.id)
 
-    async def _await_help(self, alert_id: str) -> None:
-        """Follow the alert until Sam closes it, or the visitor lets Robin say that she is safe."""
-        alert = await self._robin.api.alert(alert_id)
+    async def _open_alert_id(self) -> str | None:
+        newest = await self._robin.call("my_alerts", limit=1)
+        return next((str(each["alert_id"]) for each in newest if not each["ended_at"]), None)
+
+    async def _follow(self, alert_id: str, patience: asyncio.Timeout) -> str:
+        """Show the alert's state for as long as it can change, and return the story's last stage.
+
+        An alert that a contact has closed can be reopened, or replaced by her next call for help.
+        """
+        alert, ending = await self._robin.api.alert(alert_id), "ended"
         self._stage, self._choice = "alarm", None
-        while not (status := await alert.refresh())["ended_at"]:
+        while self._choice != "start":
+            status = await alert.refresh()
+            if not status["ended_at"]:
+                self._stage = "answered" if alert.state == "acknowledged" else "alarm"
+            elif newer_id := await self._open_alert_id():
+                alert = await self._robin.api.alert(newer_id)
+                continue
+            elif status["provisional_until"]:
+                self._stage, self._closed_by = "closed", status["closed_by"]
+                self._choice = None if self._choice == "safe" else self._choice
+                # A closed alert sends nothing, so only an open one counts as abandoned.
+                patience.reschedule(asyncio.get_running_loop().time() + _LONGEST_S)
+            else:
+                return ending
             self._helpers = [
                 each["name"]
                 for each in status["recipients"]
                 if any(delivery["state"] == "acknowledged" for delivery in each["deliveries"])
             ]
-            self._stage = "answered" if alert.state == "acknowledged" else "alarm"
-            if self._choice:
+            if self._choice == "safe":
                 await alert.resolve()
                 await alert.received()
+                ending = "safe"
             await asyncio.sleep(_TICK_S)
+        return "closed"

@@ -5,11 +5,13 @@ It has a process and a port of its own, so that no mistake in the API's settings
 
 import sys
 import time
+from base64 import b64encode
 from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
 from itertools import islice
 
 import httpx
+import psycopg
 import uvicorn
 from starlette.applications import Starlette
 from starlette.requests import Request
@@ -19,6 +21,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.templating import Jinja2Templates
 from starlette.types import ASGIApp
 
+from common.languages import DEFAULT_NAME
 from common.settings import Settings, settings
 from common.system.paths import FILES
 from ops.cli.demo.calls import RecordingTransport
@@ -72,9 +75,18 @@ class Playground:
         return self._templates.TemplateResponse(
             request,
             "playground/page.html",
-            {"platform": self._values.public_url or self._url, "files": _FILES},
+            {"platform": self._values.public_url or self._url, "files": _FILES} | self._branding(),
             headers=_PRIVATE | {"content-security-policy": _POLICY},
         )
+
+    def _branding(self) -> dict[str, str | None]:
+        """Return the service's name, and its own logo as a data URL if it has one."""
+        try:
+            with psycopg.connect(self._values.owner_conninfo, connect_timeout=2) as database:
+                [(name, logo)] = database.execute("select name, logo_64 from core.branding")
+        except psycopg.OperationalError:
+            name, logo = DEFAULT_NAME, None  # The outbox is of use without the database.
+        return {"service": name, "logo": logo and f"data:image/png;base64,{b64encode(logo).decode()}"}
 
     def _messages(self, request: Request) -> Response:
         # A phone number's plus sign becomes a space unless the caller escapes it.
