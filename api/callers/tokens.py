@@ -124,7 +124,8 @@ class Tokens:
     async def _claims(self, token: str, is_urgent: bool) -> tuple[dict[str, Any], _Key]:
         """Verify a token's signature. Return its claims and the key that verified it."""
         if not token:
-            raise invalid("PGRST301", "Empty JWT is sent in Authorization header")
+            hint = "Send an access token after Bearer. On /docs, paste it into the field Token."
+            raise invalid("PGRST301", "Empty JWT is sent in Authorization header", hint=hint)
         if token.count(".") != 2:
             parts = token.count(".") + 1
             raise invalid("PGRST301", f"Expected 3 parts in JWT; got {parts}")
@@ -255,10 +256,12 @@ def _is_anonymous_session(claims: dict[str, Any]) -> bool:
     return claims.get("is_anonymous") is True or provider == "anonymous"
 
 
-def invalid(code: str, message: str, details: str | None = None) -> RequestError:
+def invalid(
+    code: str, message: str, details: str | None = None, hint: str | None = None
+) -> RequestError:
     """Return the 401 error for an invalid token."""
     challenge = f'Bearer error="invalid_token", error_description="{message}"'
-    return RequestError(401, code, message, details, headers={"www-authenticate": challenge})
+    return RequestError(401, code, message, details, hint, headers={"www-authenticate": challenge})
 
 
 def _no_key() -> RequestError:

@@ -32,12 +32,9 @@ def for_page(document: bytes, anonymous_document: bytes) -> bytes:
         for operation in operations.values():
             texts = (operation.get("summary", ""), operation.get("description", ""))
             operation.update(summary=path.removeprefix("/rpc/"), description=" ".join(texts))
-            # The viewer's search puts exact matches first, so the argument `route` of set_ride
-            # would beat safe_routes. An operation's id counts for more and is not shown, so only
-            # the main calls get one.
             operation.pop("operationId", None)
-            if path in _PAGE["search_words"]:
-                operation["operationId"] = _PAGE["search_words"][path]
+            if words := _PAGE["search_words"].get(path):
+                operation["x-search-words"] = words
             if path not in public_paths:
                 operation["security"] = [scheme for scheme in found["security"] if scheme]
             _add_examples(operation, _PAGE["paths"].get(path, {}))

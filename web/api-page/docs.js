@@ -20,14 +20,34 @@ let viewer;
 /** The id outlasts a renewed token, so that the reader can still end the walk or the SOS that an example began. */
 let exampleId;
 
+/**
+ * Put the manual's words for each call where the viewer searches, but shows nothing: into hidden tags, and into the operation's id.
+ * Only an id can beat an argument of the same name, such as the `route` of replace_route. It has room for one word.
+ */
+function addSearchWords(description) {
+  const all = new Set();
+  for (const operation of Object.values(description.paths).flatMap(Object.values)) {
+    for (const word of operation["x-search-words"] ?? []) {
+      operation.operationId ??= word;
+      operation.tags.push(word);
+      all.add(word);
+    }
+  }
+  description.tags.push(...[...all].map((name) => ({ name, "x-scalar-ignore": true })));
+}
+
 async function show() {
-  const token = field.value.replace(/Bearer |["',\s]/g, "");
+  const token = field.value.replace(/Bearer |["'“”„‘’,\s]/g, "");
   try {
+    if (/[^!-~]/.test(token)) {
+      throw new Error("The token is not valid. Copy all of it.");
+    }
     const response = await fetch("/docs/openapi.json", { headers: token ? { authorization: `Bearer ${token}` } : {} });
     const answer = await response.json();
     if (!response.ok) {
       throw new Error(answer.message);
     }
+    addSearchWords(answer);
     exampleId ??= answer.info["x-example-id"];
     const content = JSON.stringify(answer).replaceAll(answer.info["x-example-id"], exampleId);
     const authentication = token ? { preferredSecurityScheme: "token", securitySchemes: { token: { token } } } : {};

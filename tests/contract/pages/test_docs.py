@@ -3,19 +3,23 @@
 import re
 from uuid import uuid4
 
+import httpx
 import pytest
 from playwright.async_api import Page, Response, expect
 
 from tests.support.served_town import Town
 from tests.support.serving import bearer
 
-MAIN_CALLS = {
-    "route": "safe_routes",
-    "contact": "add_contact",
-    "journey": "start_journey",
-    "watch": "watch_journey",
-    "position": "record_points",
-    "sos": "raise_sos",
+FIRST_RESULTS = {
+    "route": ["/rpc/safe_routes"],
+    "contact": ["/rpc/add_contact"],
+    "walk": ["/rpc/start_journey", "/rpc/watch_journey", "/rpc/record_points", "/rpc/end_journey"],
+    "end a walk": ["/rpc/end_journey"],
+    "journey": ["/rpc/start_journey"],
+    "watch": ["/rpc/watch_journey"],
+    "position": ["/rpc/record_points"],
+    "sos": ["/rpc/raise_sos"],
+    "token": ["/auth/sign-in", "/auth/refresh"],
 }
 RECORD_BLOCKED = """
 window.blocked = [];
@@ -45,19 +49,18 @@ async def test_a_visitor_asks_for_a_walk_in_two_clicks(town: Town, page: Page) -
     assert [url for url in await page.evaluate("blocked") if "//" in url] == []
 
 
-async def test_a_search_has_the_main_call_among_its_first_two_results(
-    town: Town, page: Page
-) -> None:
+async def test_a_search_finds_calls_by_the_manuals_words(town: Town, page: Page) -> None:
     await page.goto(f"{town.api.url}/docs")
     await expect(page.locator("body")).to_contain_text("raise_sos")
     await page.keyboard.press("Control+k")
     results = page.get_by_role("option")
     await results.first.wait_for()
-    first_two = results.first.or_(results.nth(1))
-    for word, name in MAIN_CALLS.items():
+    for words, paths in FIRST_RESULTS.items():
         await page.keyboard.press("Control+a")
-        await page.keyboard.insert_text(word)
-        await expect(first_two.filter(has_text=f"/rpc/{name}")).to_have_count(1)
+        await page.keyboard.insert_text(words)
+        first = results.and_(page.locator(f":nth-child(-n + {len(paths) + 1})"))
+        for path in paths:
+            await expect(first.filter(has_text=path), words).to_have_count(1)
 
 
 async def test_a_token_is_checked_and_then_sent(town: Town, page: Page) -> None:
@@ -73,6 +76,12 @@ async def test_a_token_is_checked_and_then_sent(town: Town, page: Page) -> None:
     await field.press("Enter")
     await expect(trouble).to_be_hidden()
     assert (await send_first_example(page)).request.headers["authorization"] == header
+
+
+def test_a_call_without_a_token_names_the_field_for_it(town: Town) -> None:
+    answer = httpx.post(town.api.rpc("my_contacts"), headers={"Authorization": "Bearer"})
+    assert answer.status_code == 401
+    assert "the field Token" in answer.json()["hint"]
 
 
 async def test_a_new_token_keeps_the_id_of_the_examples(town: Town, page: Page) -> None:
