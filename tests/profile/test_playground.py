@@ -42,7 +42,9 @@ async def choose(page: Page, choice: str, headline: str) -> None:
     await assert_accessible(page)
 
 
-async def test_a_pilot_has_its_own_name_and_plays_without_sign_ups(stack: Stack, page: Page) -> None:
+async def test_a_pilot_has_its_own_name_and_plays_without_sign_ups(
+    stack: Stack, page: Page
+) -> None:
     with stack.connect("owner", "primary") as owner:
         # Robin has no account yet, unless another test has run before this one.
         owner.execute("update core.branding set name = 'Night <Walks>'")

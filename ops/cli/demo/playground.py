@@ -86,7 +86,10 @@ class Playground:
                 [(name, logo)] = database.execute("select name, logo_64 from core.branding")
         except psycopg.OperationalError:
             name, logo = DEFAULT_NAME, None  # The outbox is of use without the database.
-        return {"service": name, "logo": logo and f"data:image/png;base64,{b64encode(logo).decode()}"}
+        return {
+            "service": name,
+            "logo": logo and f"data:image/png;base64,{b64encode(logo).decode()}",
+        }
 
     def _messages(self, request: Request) -> Response:
         # A phone number's plus sign becomes a space unless the caller escapes it.
