@@ -48,7 +48,8 @@ function showStory(state) {
   const [headline, detail] = STAGES[state.stage];
   const names = { helper: state.helpers[0], closer: state.closed_by };
   byId("story").dataset.stage = state.stage;
-  say(byId("headline"), headline.replace(/\{(\w+)\}/, (_, who) => names[who] ?? "A contact"));
+  const named = headline.replace(/\{(\w+)\}/, (_, who) => names[who] ?? "A contact");
+  say(byId("headline"), named);
   say(byId("detail"), state.error || detail);
   for (const button of buttons) {
     button.hidden = !state.choices.includes(button.value);
