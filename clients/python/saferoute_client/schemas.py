@@ -552,6 +552,7 @@ class PlaceInWords(TypedDict):
     text: str
     city: str
     city_name: str
+    address: str | None
     street: str | None
     cross_street: str | None
     park: str | None
@@ -1752,6 +1753,7 @@ class SearchPlacesArguments(TypedDict):
     query: str
     lon: NotRequired[float | None]
     lat: NotRequired[float | None]
+    language: NotRequired[str | None]
 
 
 type SearchPlacesAnswer = list[FoundPlace]
@@ -1793,6 +1795,11 @@ class ShareJourneyArguments(TypedDict):
 
 class ShareJourneyAnswer(Share):
     link: str | None
+
+
+class SignUpPolicyAnswer(TypedDict):
+    state: Literal["open", "closed", "limited"]
+    domains: list[str]
 
 
 class StartJourneyArguments(TypedDict):
