@@ -41,6 +41,7 @@ begin
                 select a.provider = p_sender.provider and not a.has_slot
                 from core.awaited_sender(m.message_id, m.channel, m.address) as a
             )
+            order by m.next_attempt_at
             limit v_most
         ) as h
         cross join lateral (

@@ -16,7 +16,9 @@ begin
         select h.*
         from (select distinct s.channel from core.senders as s where s.is_limited) as c
         cross join core.message_kinds as k
-        cross join lateral (select m.* from core.waiting_messages(c.channel, k.kind) as m limit c_head) as h
+        cross join lateral (
+            select m.* from core.waiting_messages(c.channel, k.kind) as m order by m.next_attempt_at limit c_head
+        ) as h
     loop
         v_why := case
             when v_message.not_after <= clock_timestamp() then 'it came too late' else core.why_withheld(v_message)

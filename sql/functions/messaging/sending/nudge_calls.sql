@@ -16,7 +16,7 @@ begin
             and (select core.is_sendable(a, d) from core.alerts as a where a.alert_id = d.alert_id)
             and not exists (select from core.awaited_sender(d.delivery_id, d.channel, d.address))
         -- If the workers are behind with the calls themselves, more tasks would only slow them down.
-        limit 8
+        limit 8 -- noqa: AM09
     ) as c;
 end
 $$;
