@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
-from statistics import median
+from statistics import mean, median
 from typing import Any
 from uuid import uuid4
 
@@ -56,6 +56,14 @@ select (select count(*) from core.alerts where ended_at is null),
     (select count(*) from core.owed_messages where due_at <= now()),
     (select count(*) from pgmq.q_alarm where vt <= now())
 """
+_WAITING = """
+select k.channel from core.senders as k
+where k.is_limited and (
+    exists (select from core.sendable_deliveries as d where d.channel = k.channel)
+    or exists (
+        select from core.outbound_messages as m
+        where m.channel = k.channel and m.status = 'queued' and m.next_attempt_at <= now()))
+"""
 _PRICE = "select core.message_price(%s, '44')::float8"
 
 Record = dict[str, Any]
@@ -67,6 +75,8 @@ class Times:
 
     pressed: dict[str, float]
     """When each SOS was pressed, by the number of its contact."""
+    backlog: dict[str, list[float]]
+    """The sampled moments at which messages waited, by channel."""
     returned: float
     """When the phones began to come back."""
     drained: float
@@ -87,6 +97,8 @@ class _Outage:
         self._as_each_walker(_BEGIN)
         db.execute(_FALL_SILENT)
         self._began = time.time()
+        backlog: dict[str, list[float]] = {"sms": [], "voice": []}
+        sampling = asyncio.create_task(self._sample(backlog))
         async with self._running.caller() as caller:
             for number, walker in enumerate(self._callers, 1):
                 await asyncio.sleep(self._began + number * SOS_EVERY_S - time.time())
@@ -94,6 +106,7 @@ class _Outage:
                 await caller.raise_sos(walker, walker)
                 self._has_work()
         await asyncio.sleep(SOS_EVERY_S)
+        sampling.cancel()
         returned = time.time()
         print(
             *db.execute("select says from ops.verdict() where state = 'red'").fetchall(), sep="\n"
@@ -105,7 +118,15 @@ class _Outage:
                 raise TimeoutError("the backlog does not drain")
             await asyncio.sleep(5)
         await asyncio.sleep(5)  # The last messages may still be on their way to the provider.
-        return Times(pressed, returned, max(each["leaves_at"] for each in _sent(self._running)))
+        drained = max(each["leaves_at"] for each in _sent(self._running))
+        return Times(pressed, backlog, returned, drained)
+
+    async def _sample(self, backlog: dict[str, list[float]]) -> None:
+        """Note on which channels messages wait, three times a second."""
+        while True:
+            for (channel,) in self._running.db.execute(_WAITING):
+                backlog[channel].append(time.time())
+            await asyncio.sleep(1 / 3)
 
     def _as_each_walker(self, statement: str) -> None:
         db = self._running.db
@@ -137,11 +158,10 @@ def _parts(records: Sequence[Record]) -> int:
     return sum(parts_of(each["text"]) if each["service"] == "sms" else 1 for each in records)
 
 
-def _used_percent(records: Sequence[Record], rate: float, until: float) -> float:
-    """Return the share of a sender's rate that was used from its first message until a time."""
-    *earlier, last = [each for each in records if each["leaves_at"] < until]
-    busy_s = _parts(earlier) / rate + min(_parts([last]) / rate, until - last["leaves_at"])
-    return 100 * busy_s / (until - records[0]["leaves_at"])
+def _used_percent(records: Sequence[Record], rate: float, moments: Sequence[float]) -> float:
+    """Return the share of these moments at which the provider was sending."""
+    busy = [(each["leaves_at"], each["leaves_at"] + _parts([each]) / rate) for each in records]
+    return 100 * mean(any(begin <= at < end for begin, end in busy) for at in moments)
 
 
 def _results(running: Platform, times: Times, what: str, rate: float) -> list[Result]:
@@ -154,7 +174,8 @@ def _results(running: Platform, times: Times, what: str, rate: float) -> list[Re
     )
     [(per_part,)] = running.db.execute(_PRICE, ["sms"])
     [(per_call,)] = running.db.execute(_PRICE, ["voice"])
-    used_sms, used_calls = (_used_percent(each, rate, times.returned) for each in (sms, calls))
+    used_sms = _used_percent(sms, rate, times.backlog["sms"])
+    used_calls = _used_percent(calls, rate, times.backlog["voice"])
     return [
         Result(f"{what}: wait of an SOS, longest", max(waits), "s", goal="<= 3"),
         Result(f"{what}: wait of an SOS, median", median(waits), "s"),

@@ -17,7 +17,7 @@ begin
     perform core.lock_schedule(v_sender);
     select s.parts into v_planned from core.send_slots as s
     where s.message_id = p_message_id and s.provider = p_provider;
-    if p_channel = 'voice' then
+    if p_channel = 'voice' and p_parts > 0 then
         update core.send_slots as s set parts = 0, ends_at = clock_timestamp() + c_longest_call
         where s.message_id = p_message_id;
     else
@@ -31,8 +31,8 @@ begin
     insert into core.sender_usage as u (channel, provider, hour_at, parts)
     values (p_channel, p_provider, date_trunc('hour', clock_timestamp(), 'UTC'), p_parts)
     on conflict (channel, provider, hour_at) do update set parts = u.parts + excluded.parts;
-    -- The planned messages would now wait at the provider, where the next call for help cannot overtake them.
-    if (p_parts - coalesce(v_planned, 0)) / v_sender.per_second >= 0.5 then
+    -- The planned messages would now leave the sender idle, or wait at the provider ahead of the next call for help.
+    if abs(p_parts - coalesce(v_planned, 0)) / v_sender.per_second >= 0.5 then
         if core.take_back_slots(v_sender) then
             perform core.assign_slots(v_sender);
         end if;
@@ -42,5 +42,6 @@ $$;
 
 comment on function core.settle_slot(uuid, text, text, integer) is
 'Counts a message that a provider has accepted against its limits, with its true number of parts. A call keeps its '
-'slot until it ends. A message without a slot, such as our answer to an SMS, counts too.';
+'slot until it ends. A message without a slot, such as our answer to an SMS, counts too. With no parts, it '
+'frees the slot of a message that was withheld.';
 grant execute on function core.settle_slot(uuid, text, text, integer) to saferoute_tasks;

@@ -37,6 +37,7 @@ begin
     v_why := core.why_withheld(v_message);
     if v_why is not null then
         perform core.note_message_failed(v_message.claim_id, v_why, null, true);
+        perform core.settle_slot(s.message_id, s.channel, s.provider, 0) from core.send_slots as s where s.message_id = p_message_id;
         return null;
     end if;
     -- A notice about access still matters afterwards, so it waits.

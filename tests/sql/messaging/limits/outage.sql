@@ -1,5 +1,5 @@
 -- Many phones fall silent at once. Their messages wait for the sender, and hold up no call for help.
-select plan(16);
+select plan(17);
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
 select
     tests.id(w),
@@ -64,6 +64,23 @@ select is(pg_temp.waiting(), '{30 pre_warning late}', 'every walker is owed a wa
 select is(tests.queued('alarm'), 1::bigint, 'only the first of them costs a task');
 select tasks.nudge(100);
 select is(tests.queued('alarm'), 1 + (select count(*) from core.send_slots), 'the others get theirs with their slots');
+
+update core.watches set state = 'active'
+where user_id = (
+    select m.user_id from core.send_slots as s inner join core.outbound_messages as m using (message_id)
+    order by s.starts_at
+    limit 1
+);
+select tasks.claim_message(message_id) from core.send_slots
+order by starts_at
+limit 1;
+select isnt_empty(
+    'select from core.send_slots inner join core.backlog using (message_id) where starts_at <= clock_timestamp()',
+    'if a warning is over by its slot, the next one takes that slot'
+);
+delete from core.outbound_messages;
+update core.watches set state = 'active';
+select pg_temp.step();
 
 select tests.authenticate_as(tests.id(39));
 select api.check_in(tests.id(39));
