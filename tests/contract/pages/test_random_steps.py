@@ -1,24 +1,37 @@
 """Whatever she does in two tabs and on a laptop, every page agrees with the server."""
 
+import asyncio
 import random
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 import httpx
-from playwright.async_api import Page, expect
+from playwright.async_api import Page, Route, expect
 
 from tests.contract.pages.steps import START, TIMER, end_alert, settle_in, wake
 from tests.contract.people.person import PASSWORD, Person
 from tests.support.console import Phone, sign_in_by_dialog
-from tests.support.served_town import Town
+from tests.support.served_town import Town, somebody_agrees
+from tests.support.waiting import eventually
 from tests.support.walks import Walk
 
-SEED, ROUNDS = 1, 3
+SEED, ROUNDS = 1, 2
 # The polls of every ten seconds are off, so that a page must follow a change when it happens.
 PREPARE = """{
-  const every = setInterval;
-  window.setInterval = (work, ms) => (ms === 10000 ? 0 : every(work, ms));
+  for (const name of ["setInterval", "setTimeout"]) {
+    const schedule = window[name];
+    window[name] = (work, ms, ...more) =>
+      ms === 10000 && !more.length ? 0 : schedule(work, ms, ...more);
+  }
   localStorage["saferoute.countdown"] = 0;
 }"""
+CODE = "1234"
+IS_SEEN_BY_REMOVED = """
+select count(*) > 0 from core.alerts as a, core.alert_recipients as r
+where a.user_id = %s and r.alert_id = a.alert_id and r.contact_id = %s
+    and core.is_unsettled(a.ended_at, a.provisional_until)
+    and core.has_consent(a.alert_id, r.contact_id, null, r.address)
+"""
 IS_SILENT = "select bool_or(is_silent) from core.alerts where user_id = %s and ended_at is null"
 LINK_WORKS = """
 select count(*) from core.journey_shares
@@ -30,17 +43,26 @@ update core.alert_deliveries set state = 'sent', sent_at = now()
 where user_id = %s and state = 'queued' and due_at <= now()
 """
 EVERYTHING = "document.querySelector('main').textContent + JSON.stringify(localStorage)"
+FORGET_CODE = "delete from core.alert_settings where user_id = %s"
+# A hidden tab leaves the browser's one stream to the other.
+HIDE = """() => {
+  Object.defineProperty(document, "hidden", {value: true, configurable: true});
+  document.dispatchEvent(new Event("visibilitychange"));
+}"""
 OPEN_DIALOG = "dialog[open]"
 
 
 @dataclass
 class Evening:
-    """A walker's phone with /walk and /contacts in two tabs, and her laptop with /contacts."""
+    """A walker's phone with /walk and /contacts in two tabs, and her laptop with /contacts
+    and /safety.
+    """
 
     town: Town
     phone: Phone
     contacts: Page
     laptop: Page
+    safety: Page
     address: str
     chance: random.Random
 
@@ -62,6 +84,7 @@ class Evening:
     async def return_to(self, *pages: Page) -> None:
         for page in pages:
             await wake(page)
+        await wake(self.safety)
 
     async def return_to_other_device(self, used: Page) -> None:
         await self.return_to(*(self.tabs if used is self.laptop else [self.laptop]))
@@ -69,11 +92,14 @@ class Evening:
     async def sign_in(self, page: Page) -> None:
         await sign_in_by_dialog(page, self.address, PASSWORD)
 
+    async def tap_start(self) -> None:
+        await self.phone.button(TIMER).press("Enter")
+        await self.phone.page.get_by_label("Minutes from now").wait_for()
+        await self.phone.button("Start").press("Enter")
+
     async def start(self) -> None:
         if not self.ask("my_watches"):
-            await self.phone.button(TIMER).press("Enter")
-            await self.phone.page.get_by_label("Minutes from now").wait_for()
-            await self.phone.button("Start").press("Enter")
+            await self.tap_start()
             await expect(self.phone.page.locator("#watch-times")).to_be_visible()
             await self.return_to(self.laptop)
 
@@ -130,6 +156,83 @@ class Evening:
         await self.contacts.context.set_offline(False)
         await self.return_to(self.laptop)
 
+    async def press_on_bad_network(self, answer: Callable[[Route], Awaitable[None]]) -> None:
+        """Her SOS waits while `answer` plays the network, and arrives afterwards."""
+        await self.say_safe()
+        await self.assert_agreement()
+        page, network = self.chance.choice(self.tabs), self.contacts.context
+        await network.route("**/rpc/*", answer)
+        await page.press("#sos", "Enter")
+        await expect(page.locator("#help-text")).to_be_visible()
+        await network.unroute("**/rpc/*", answer)
+        await page.reload()
+        await asyncio.to_thread(eventually, lambda: self.is_silent() is not None)
+        await self.return_to(*self.pages)
+
+    async def silent_network(self) -> None:
+        await self.press_on_bad_network(lambda _route: asyncio.sleep(0))
+
+    async def answer_503(self) -> None:
+        await self.press_on_bad_network(lambda route: route.fulfill(status=503, body="Down"))
+
+    async def break_stream(self) -> None:
+        """The laptop's stream breaks and comes back. It then follows a change by itself."""
+        await self.laptop.route("**/live/events?*", lambda route: route.abort(), times=1)
+        async with self.laptop.expect_response("**/live/events?*"):
+            await self.safety.evaluate(HIDE)
+            await wake(self.laptop)
+        somebody_agrees(self.town, self.phone.walker)
+        await expect(self.laptop.locator("#people li")).to_have_count(len(self.ask("my_contacts")))
+        await self.safety.evaluate("delete document.hidden")
+        await self.return_to(*self.tabs)
+
+    async def reload_before_answer(self) -> None:
+        """She reloads after the server has started her timer, and before its answer arrives."""
+        page, is_watched = self.phone.page, asyncio.Event()
+
+        async def withhold(route: Route) -> None:
+            await route.fetch()
+            is_watched.set()
+
+        for watch in self.ask("my_watches"):
+            self.town.call("end_journey", self.phone.walker, journey_id=watch["journey_id"])
+        await self.return_to(*self.pages)
+        await self.assert_agreement()
+        await page.route("**/rpc/watch_journey", withhold, times=1)
+        await self.tap_start()
+        await is_watched.wait()
+        await page.reload()
+        await expect(page.locator("#watch-state")).to_contain_text("you can lock your phone")
+        await self.return_to(self.contacts, self.laptop)
+
+    async def remove_after_close(self) -> None:
+        """She has a code, and removes a contact who can still reopen the alert that he closed."""
+        walker, page = self.phone.walker, self.chance.choice([self.contacts, self.laptop])
+        await self.say_safe()
+        somebody_agrees(self.town, walker)
+        him = self.ask("my_contacts")[-1]["contact_id"]
+        self.town.call("set_alert_settings", walker, cancel_code=CODE)
+        self.ask("raise_sos")
+        await self.close_by_contact()
+        await self.assert_agreement()
+        assert self.town.one(IS_SEEN_BY_REMOVED, walker.person, him)
+        await page.get_by_role("button", name="Remove: Mum").last.press("Enter")
+        dialog = page.locator(f"{OPEN_DIALOG}:not(#help)")
+        await expect(dialog).to_be_visible()
+        for field in await dialog.get_by_label("code").all():
+            await field.fill(CODE)
+        await dialog.get_by_role("button", name="Remove", exact=True).press("Enter")
+        await expect(dialog).to_be_hidden()
+        assert not self.town.one(IS_SEEN_BY_REMOVED, walker.person, him)
+        self.town.call("end_all_alerts", walker, code=CODE)
+        self.town.database.execute(FORGET_CODE, [walker.person])
+        await self.return_to(*self.pages)
+
+    async def sign_in_elsewhere(self) -> None:
+        given = {"phone": self.address, "password": PASSWORD}
+        httpx.post(f"{self.phone.url}/auth/sign-in", json=given).raise_for_status()
+        await self.return_to(self.laptop)
+
     async def reload(self) -> None:
         await self.chance.choice(self.pages).reload()
 
@@ -167,8 +270,16 @@ class Evening:
             bar = page.locator("#walk-bar:visible", has_text="Timer")
             await expect(bar).to_have_count(int(is_walking))
             await expect(page.locator("#links li")).to_have_count(len(seen["shares"]))
-            who = "An alert" if seen["alerts"] else "Anyone" if seen["shares"] else "Nobody"
+            openings = {
+                "An alert": seen["alerts"],
+                "A contact whom you remove": seen["removal_needs_code"],
+                "Anyone": seen["shares"],
+            }
+            who = next((words for words, is_true in openings.items() if is_true), "Nobody")
             await expect(page.locator("#seen")).to_contain_text(who)
+            await expect(page.locator("#people li")).to_have_count(len(self.ask("my_contacts")))
+        items = self.ask("safety_check")["items"]
+        await expect(self.safety.locator("#lists li")).to_have_count(len(items))
         token = (await walk.input_value("#link")).partition("#")[2].partition("&")[0]
         if not self.town.one(LINK_WORKS, token):
             await expect(walk.locator("#link")).to_be_hidden()
@@ -183,16 +294,20 @@ async def test_every_page_agrees_with_the_server(town: Town, phone: Phone, other
         await device.page.context.add_init_script(PREPARE)
         await device.move(*START)
     contacts, chance = await phone.page.context.new_page(), random.Random(SEED)
-    evening = Evening(town, phone, contacts, other.page, her.phone, chance)
+    safety = await other.page.context.new_page()
+    evening = Evening(town, phone, contacts, other.page, safety, her.phone, chance)
     for page, path in zip(evening.pages, ("walk", "contacts", "contacts"), strict=True):
         await page.goto(f"{phone.url}/{path}")
     await evening.sign_in(phone.page)
     await evening.sign_in(other.page)
+    await safety.goto(f"{phone.url}/safety")
 
     steps = [
         *(evening.start, evening.share, evening.revoke, evening.sos, evening.silent_sos),
         *(evening.close_by_contact, evening.say_safe, evening.go_offline, evening.reload),
-        evening.sign_out,
+        *(evening.silent_network, evening.answer_503, evening.break_stream),
+        *(evening.reload_before_answer, evening.remove_after_close),
+        *(evening.sign_in_elsewhere, evening.sign_out),
     ]
     for _ in range(ROUNDS):
         for step in chance.sample(steps, len(steps)):
