@@ -39,7 +39,7 @@ class Program(NamedTuple):
 def enabled_units(folder: Path = Path("/etc/systemd/system")) -> list[str] | None:
     """Return the programs that systemd starts at boot, or None if that cannot be read.
 
-    A cluster's host enables only `saferoute.target`, which lists them.
+    A cluster's host enables only `saferoute.target`, which lists them. A masked one is left out.
     """
     try:
         units = [link.name for wants in folder.glob("*.wants") for link in wants.iterdir()]
@@ -47,6 +47,7 @@ def enabled_units(folder: Path = Path("/etc/systemd/system")) -> list[str] | Non
             units += (folder / _TARGET).read_text().replace("=", " ").split()
     except OSError:
         return None
+    units = [unit for unit in units if not (folder / unit).is_char_device()]
     return sorted({found[1] for unit in units if (found := _UNIT.search(f"/{unit}"))})
 
 

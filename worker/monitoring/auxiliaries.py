@@ -1,12 +1,15 @@
-"""Ask supervisord about the programs that send no heartbeat, for the verdict on health."""
+"""Ask supervisord or systemd about the programs that send no heartbeat, for the verdict."""
 
 import os
 from contextlib import closing
 from http.client import HTTPException
+from pathlib import Path
 from typing import Any, cast
 from xmlrpc.client import Error, ServerProxy
 
 from supervisor.xmlrpc import SupervisorTransport
+
+from common.heartbeat import enabled_units
 
 _WATCHED = {
     *("gateway", "mirror", "reviver", "playground", "model-stand-in"),
@@ -18,10 +21,25 @@ _SETTLED_S = 5
 
 
 def read() -> dict[str, bool]:
-    """Return whether each program runs. Return none if no supervisord answers."""
+    """Return whether each program runs. Return none if that cannot be found out."""
     url = os.environ.get("SUPERVISOR_SERVER_URL", "")
-    if not url.startswith("unix://"):
+    return _of_supervisord(url) if url.startswith("unix://") else of_systemd()
+
+
+def of_systemd(root: Path = Path("/")) -> dict[str, bool]:
+    """Return whether each enabled unit runs. systemd keeps a control group only while it does."""
+    try:
+        own = (root / "proc/self/cgroup").read_text().strip().removeprefix("0::/")
+        groups = {each.name for each in (root / "sys/fs/cgroup" / own).parent.iterdir()}
+    except OSError:
         return {}
+    if not Path(own).match("saferoute-worker-beat.service"):
+        return {}
+    wanted = _WATCHED.intersection(enabled_units(root / "etc/systemd/system") or ())
+    return {name: f"saferoute-{name}.service" in groups for name in wanted}
+
+
+def _of_supervisord(url: str) -> dict[str, bool]:
     try:
         with closing(SupervisorTransport(serverurl=url)) as transport:
             proxy = ServerProxy("http://127.0.0.1", transport=transport)

@@ -11,7 +11,7 @@ from typing import Any, NoReturn
 import psycopg
 from psycopg.types.json import Jsonb
 
-from common.heartbeat import supervisors_manager, this_host
+from common.heartbeat import this_program
 from common.redis import readings as redis_readings
 from common.settings import Settings
 from common.system.findings import Finding, reading
@@ -67,8 +67,8 @@ def _etcd(quorum: etcd.Quorum) -> dict[str, Any]:
 def _note_auxiliaries(values: Settings) -> None:
     if runs := auxiliaries.read():
         with suppress(psycopg.Error):
-            manager = supervisors_manager(values)
-            database.call("note_auxiliary_programs", this_host(values), manager, Jsonb(runs))
+            own = this_program(values, "worker-beat")
+            database.call("note_auxiliary_programs", own.host, own.manager, Jsonb(runs))
 
 
 def _check() -> None:
