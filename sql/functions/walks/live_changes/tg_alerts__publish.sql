@@ -6,7 +6,7 @@ begin
     if (new.state, new.cause) is distinct from (old.state, old.cause) then
         perform core.publish('journey:' || new.journey_id, json_build_object(
             'type', 'alert_due',
-            'in_s', case when new.state = 'countdown' then date_part('epoch', new.due_at - now()) else 0 end
+            'in_s', case when new.state = 'countdown' then round(date_part('epoch', new.due_at - now())) else 0 end
         ));
     end if;
     return null;
