@@ -43,9 +43,8 @@ TRIP = {
 }
 # Wait 5 s for Redis instead of 50 ms, or a busy machine would drop live positions.
 RUN = (
-    "import runpy, sys; from api.shared import redis_pipeline; "
-    "from common.redis import client as redis; "
-    "redis.BUDGET_S = redis._NODE_TIMEOUT_S = redis_pipeline.BUDGET_S = 5; "
+    "import runpy, sys; from common.redis import client as redis; "
+    "redis.BUDGET_S = redis._NODE_TIMEOUT_S = 5; "
     "runpy.run_module(sys.argv.pop(1), run_name='__main__')"
 )
 FUNCTIONS = """
