@@ -1,6 +1,7 @@
 """An event stream tells a device when to ask again, and when it need not."""
 
 import uuid
+from contextlib import ExitStack
 
 import httpx
 import pytest
@@ -64,3 +65,15 @@ def test_a_wrong_request_is_refused(
     params = {"topic": topic.format(walk=walk), **query}
     answer = httpx.get(f"{town.api.url}/live/events", params=params, headers=walk.headers)
     assert_error(answer, status, code)
+
+
+def test_open_streams_leave_connections_for_an_sos(town: Town) -> None:
+    api, walk = town.run("api", SAFEROUTE_API_CONNECTIONS="8"), town.walk()
+    topic = f"user:{walk.person}"
+    with ExitStack() as streams:
+        for _ in range(4):
+            streams.enter_context(stream(api, topic, walk.headers))
+        url, query = f"{api.url}/live/events", {"topic": topic}
+        with httpx.stream("GET", url, params=query, headers=walk.headers) as further:
+            assert further.status_code == 503
+        assert httpx.post(api.rpc("raise_sos"), json={}, headers=walk.headers).is_success
