@@ -23,7 +23,8 @@ WITHOUT_VALUE = {
     *("Departures.notice", "Routes.notice", "HelpNearby.notice", "Watch.notice"),
     *("Reach.notice", "Risk.notice"),
     *("Safety.notice", "Safety.isolated_stretches", "Partitions.problems"),
-    *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
+    *("FoundPlace.address", "PlaceInWords.address", "PlaceInWords.area", "PlaceInWords.park"),
+    *("OsrmRoute.legs.steps.maneuver.roundabout_side", "sign_up_policy.domains"),
     *("Routes.start_obstacle", "Routes.end_obstacle"),
     *("HelpNearby.places.start_obstacle", "HelpNearby.places.end_obstacle"),
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name", "ToldAlert.other_alarm"),
@@ -40,6 +41,7 @@ WITHOUT_VALUE = {
 """Response fields that are never filled in the scenario of story.py. In that scenario nothing
 fails, all places are on streets, only one contact has an account, and the newly created tracker has
 not sent anything yet. Its tokens belong to no session, and its link is opened after the alarm.
+Everybody may sign up, and the city has neither house numbers nor roundabouts.
 """
 
 
