@@ -48,6 +48,8 @@ CHANGED = {
     "core.crime_files": {"merges_repeats"},
     # The database now judges the backups itself.
     "core.last_backup": {"state", "problems"},
+    # The workers' schedule moves to core.sender_schedules.
+    "core.senders": {"free_at", "next_code_at"},
 }
 RENAMED = {"core.held_contacts": "core.alert_recipients"}
 TABLES = """
