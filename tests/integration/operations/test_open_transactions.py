@@ -131,3 +131,20 @@ def test_alerts_are_told_while_the_removal_of_a_circuit_breaker_is_uncommitted(
     with closing(psycopg.connect(primary.conninfo(running.db.info.dbname))) as holder:
         holder.execute("delete from core.outbound_services where service = 'twilio'")
         raise_alerts(running, holder)
+
+
+@pytest.mark.parametrize(
+    "call", ["ops.resolve_alert(alert_id)", "ops.replay_dead_letter(delivery_id)"]
+)
+def test_her_sos_gets_past_an_operator_who_has_not_committed_a_change_of_her_alert(
+    db: psycopg.Connection, primary: Primary, call: str
+) -> None:
+    walker, db.autocommit = str(uuid4()), True
+    db.execute(CONTACTS, {"walker": walker})
+    call_as(walker, db, "raise_sos", uuid4())
+    with closing(psycopg.connect(primary.conninfo(db.info.dbname))) as holder:
+        holder.execute(f"select {call} from core.alert_deliveries limit 1")
+        db.execute("set statement_timeout = '10 s'")  # That of the API.
+        assert call_as(walker, db, "raise_sos", uuid4())["state"] == "active"
+        with pytest.raises(psycopg.errors.IdleInTransactionSessionTimeout):
+            holder.execute("select 1")

@@ -5,6 +5,7 @@ as $$
 declare
     v_alert constant core.alerts := core.lock_alert(p_alert_id);
 begin
+    perform core.limit_idle_time();
     if v_alert.alert_id is null or v_alert.ended_at is not null then
         return false;
     end if;

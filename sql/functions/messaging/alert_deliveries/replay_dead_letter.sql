@@ -5,6 +5,7 @@ as $$
 declare
     v_delivery core.alert_deliveries;
 begin
+    perform core.limit_idle_time();
     perform core.lock_walker(d.user_id) from core.alert_deliveries as d where d.delivery_id = p_delivery_id;
     -- Set attempts to 1 instead of 0. The worker then treats the delivery as a retry, and first asks the provider
     -- whether the message was sent after all.
