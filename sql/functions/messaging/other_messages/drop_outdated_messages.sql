@@ -37,6 +37,9 @@ begin
                 status = 'failed', parameters = '{}', error = v_why, claimed_until = null
             where m.message_id = v_message.message_id;
         end if;
+        if v_message.kind = 'warning' then
+            perform core.pass_on_place(v_message);
+        end if;
     end loop;
 end
 $$;

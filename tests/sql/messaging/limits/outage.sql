@@ -1,5 +1,5 @@
 -- Many phones fall silent at once. Their messages wait for the sender, and hold up no call for help.
-select plan(17);
+select plan(18);
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
 select
     tests.id(w),
@@ -89,8 +89,13 @@ select pg_temp.sweep_when_idle();
 select is(pg_temp.waiting(), '{29 pre_warning late}', 'a warning that she has answered is dropped');
 delete from core.watches
 where journey_id = tests.id(39);
+update core.outbound_messages set status = 'sent'
+where user_id between tests.id(10) and tests.id(36);
 select pg_temp.step();
 select pg_temp.sweep_when_idle();
+select set_has(
+    'select unnest(pg_temp.planned())', $$values ('370'), ('380')$$, 'whoever has had no warning keeps her place'
+);
 select is(
     pg_temp.waiting(), '{29 pre_warning overdue,29 warning_call overdue}', 'the second warning replaces the first'
 );
