@@ -63,10 +63,10 @@ class Signing:
         """Return the published public key with this id, or None.
 
         Raise RequestError with 503 if the key may be one that cannot be read. Clients retry that,
-        while a 401 would make them give up an SOS.
+        while a 401 would make them give up an SOS. A process without any key cannot judge either.
         """
         known = self._current()
-        if self._failure and all(key.kid != kid for key in known):
+        if not known or (self._failure and all(key.kid != kid for key in known)):
             raise unavailable("Cannot read the keys that verify tokens. Retry later.", "PGRST301")
         keys = signing_keys.published(known, time.time())
         return next((key.private.public_key() for key in keys if key.kid == kid), None)

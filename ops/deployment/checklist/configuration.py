@@ -37,7 +37,8 @@ def secrets(values: Settings) -> Verdicts:
         ),
         # Skip this check for a cluster (`patroni_port` is set), because its signing keys are on the
         # cluster's hosts and not on the operator's machine.
-        "there is no signing key, so nobody can sign in: run `saferoute keys rotate`": (
+        f"no signing key can be read in {values.signing_keys_directory}, so no process that starts "
+        "can sign anybody in: bring the folder back, or run `saferoute keys rotate`": (
             values.patroni_port is None and not key_ids(values)
         ),
     }

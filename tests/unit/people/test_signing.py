@@ -160,6 +160,17 @@ async def test_a_token_whose_key_cannot_be_read_yet_gets_an_error_that_clients_r
     assert await accepted(tokens, token)
 
 
+async def test_a_process_that_starts_without_its_folder_leaves_the_call_to_the_others(
+    known: Settings, clock: Clock
+) -> None:
+    signing_keys.add(folder := known.signing_keys_directory)
+    token = Signing(known).token(PERSON, SESSION)
+    folder.rename(folder.with_name("unmounted"))
+    with pytest.raises(RequestError) as refusal:
+        await Tokens(known).caller(f"Bearer {token}".encode())
+    assert refusal.value.status == 503
+
+
 def test_a_folder_that_cannot_be_listed_is_not_taken_for_an_empty_one(known: Settings) -> None:
     signing_keys.add(known.signing_keys_directory)
     with pytest.raises(OSError, match="Too many open files"), no_descriptor_left():
