@@ -59,21 +59,29 @@ def start_for_alarms(profile: Profile) -> None:
         for member in members(profile)
         if member.program in _FOR_ALARMS and member.program not in running
     ]
+    lane = [member for member in down if member.program == LANE]
+    await_ready = partial(_await_ready, profile, time.monotonic() + _HEAD_START_S)
     steps: list[Callable[[], object]] = [
         partial(supervisor.start_process, member.program) for member in down
     ]
     if "gateway" not in running:
-        steps.append(partial(_start_gateway, profile))
+        # If a call came before the lane listens, nginx would skip the lane for five seconds.
+        steps += [partial(await_ready, lane), partial(_start_gateway, profile)]
     run_each(*steps)
     if down:
-        # `start_ours` reports a program that does not become ready.
-        with suppress(OperatorError), step("Lane and worker for alarms"):
-            wait(
-                lambda: all(member.is_ready() for member in down),
-                _HEAD_START_S,
-                "They are not ready.",
-                lambda: any(supervisor.has_failed(member.program) for member in down),
-            )
+        with step("Lane and worker for alarms"):
+            await_ready(down)
+
+
+def _await_ready(profile: Profile, deadline: float, started: Collection[Member]) -> None:
+    """Wait until they are ready, or one has failed, which `start_ours` then reports."""
+    with suppress(OperatorError):
+        wait(
+            lambda: all(member.is_ready() for member in started),
+            max(deadline - time.monotonic(), 0),
+            "They are not ready.",
+            lambda: any(profile.supervisor.has_failed(member.program) for member in started),
+        )
 
 
 def run_each(*steps: Callable[[], object]) -> None:
