@@ -8,6 +8,7 @@ import psycopg
 from psycopg.rows import dict_row
 
 from common.settings import settings
+from ops.shared.database_errors import has_no_connection_left
 from ops.shared.logins import password
 
 _MEGABYTE = 1e6
@@ -99,7 +100,8 @@ def poll(names: Mapping[str, str]) -> list[ServerStatus]:
         try:
             answer = _query_server(host, port, name, is_analysts, list(names.values()))
         except psycopg.OperationalError as error:
-            if "password authentication failed" in str(error) and not is_analysts:
+            is_wrong_password = "password authentication failed" in str(error)
+            if (is_wrong_password or has_no_connection_left(error)) and not is_analysts:
                 rejection = error
             unavailable = ServerStatus(name, "gone", address)
             reason = str(error).strip().splitlines()[0].rpartition(": ")[2]

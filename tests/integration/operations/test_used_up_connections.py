@@ -7,6 +7,7 @@ from contextlib import ExitStack, contextmanager
 import psycopg
 import pytest
 
+from ops.deployment import replicas
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
@@ -76,6 +77,16 @@ def test_without_an_admin_commands_name_the_used_up_connections(
     assert f'{own_db.info.port}: too many connections for role "saferoute_owner"' in said
     assert "read-only" not in said
     assert " down" not in said
+
+
+def test_the_status_of_replicas_does_not_take_a_full_primary_for_a_lost_one(
+    own_db: psycopg.Connection, environment: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(replicas, "names", dict)  # Only a profile has names for its servers.
+    with all_connections_of("saferoute_owner", "owner", own_db):
+        done = saferoute_here("replicas", "status", **environment)
+    assert "too many connections" in done.stderr
+    assert "no primary" not in done.stdout
 
 
 def test_a_primary_that_is_down_is_named_by_its_address(
