@@ -144,7 +144,7 @@ def test_her_sos_gets_past_an_operator_who_has_not_committed_a_change_of_her_ale
     call_as(walker, db, "raise_sos", uuid4())
     with closing(psycopg.connect(primary.conninfo(db.info.dbname))) as holder:
         holder.execute(f"select {call} from core.alert_deliveries limit 1")
-        db.execute("set statement_timeout = '10 s'")  # That of the API.
+        db.execute("set statement_timeout = '10 s'")  # The API has the same timeout.
         assert call_as(walker, db, "raise_sos", uuid4())["state"] == "active"
         with pytest.raises(psycopg.errors.IdleInTransactionSessionTimeout):
             holder.execute("select 1")

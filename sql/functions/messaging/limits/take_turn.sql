@@ -25,5 +25,5 @@ $$;
 comment on function core.take_turn(uuid, text, text, boolean) is
 'Returns whether a message may leave now, because its sender has no limit or its slot has begun. It first gives out '
 'the slots of a sender that is about to be idle, so that a lone message does not wait for the next sweep. A call for '
-'help has them given out anew.';
+'help takes back the slots that have not begun.';
 grant execute on function core.take_turn(uuid, text, text, boolean) to saferoute_tasks;
