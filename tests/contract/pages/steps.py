@@ -4,14 +4,20 @@ import asyncio
 import uuid
 from collections.abc import Callable
 
+import httpx
 from playwright.async_api import Page, Response, Route, expect
 
 from tests.support.console import Phone
-from tests.support.served_town import Town, somebody_agrees
+from tests.support.served_town import PASSWORD, Town, somebody_agrees
 from tests.support.waiting import eventually
 from tests.support.walks import Walk
 
 START, HOME = (-77.034, 38.9), (-77.027, 38.907)
+WEST, EAST = (-77.033, 38.903), (-77.028, 38.9034)
+# The town's crimes lie between these two points, so there is more than one route.
+ACROSS = "walk#-77.033,38.903/-77.028,38.9034"
+SEARCH = "**/safe_routes"
+DECIDE = "select count(*) from ops.decide_incidents(array[%s]::uuid[], %s, %s, 'Kim')"
 SOS = "SOS: alert my contacts"
 TIMER = "Timer"
 DISTANCE = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
@@ -173,3 +179,31 @@ async def change_routes(page: Page, change: Callable[[dict], dict]) -> None:
             await route.fulfill(response=response)
 
     await page.route("**/safe_routes", answer)
+
+
+async def plan_home(town: Town, phone: Phone) -> None:
+    settle_in(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await phone.page.evaluate("""localStorage['saferoute.watchBy'] = '"screen"'""")
+    await phone.tap("Home")
+    await expect(phone.button("Start")).to_be_enabled()
+
+
+def code_for(town: Town, email: str) -> str:
+    query = (
+        "select parameters ->> 'code' from core.outbound_messages"
+        " where address = %s and parameters ? 'code' order by created_at desc limit 1"
+    )
+    return str(town.one(query, email))
+
+
+def german_account(town: Town) -> tuple[str, Walk]:
+    """Sign somebody up in German, and return her address, and her as a caller of the API."""
+    account = {"email": f"{uuid.uuid4().hex}@mail.example", "language": "de"}
+    httpx.post(
+        f"{town.api.url}/auth/codes", json=account | {"purpose": "sign_up"}
+    ).raise_for_status()
+    form = account | {"code": code_for(town, account["email"]), "password": PASSWORD}
+    person = httpx.post(f"{town.api.url}/auth/sign-up", json=form).json()["user_id"]
+    return account["email"], Walk(person=person)

@@ -10,8 +10,7 @@ from playwright.async_api import Page, expect
 
 from api.endpoints.pages.console import CONSOLE, NAMES
 from common import languages
-from tests.contract.pages.steps import ALARM_LINK
-from tests.contract.pages.test_other_routes import EAST, WEST
+from tests.contract.pages.steps import ALARM_LINK, EAST, WEST, code_for, german_account
 from tests.support.console import Phone
 from tests.support.served_town import PASSWORD, Town
 from tests.support.walks import Walk
@@ -72,25 +71,6 @@ def english_in(texts: list[str] | set[str]) -> set[str]:
 async def english_on(page: Page) -> set[str]:
     await expect(page.locator("html")).to_have_attribute("lang", "de")
     return english_in(await page.evaluate(ALL_TEXT))
-
-
-def code_for(town: Town, email: str) -> str:
-    query = (
-        "select parameters ->> 'code' from core.outbound_messages"
-        " where address = %s and parameters ? 'code' order by created_at desc limit 1"
-    )
-    return str(town.one(query, email))
-
-
-def german_account(town: Town) -> tuple[str, Walk]:
-    """Sign somebody up in German, and return her address, and her as a caller of the API."""
-    account = {"email": f"{uuid.uuid4().hex}@mail.example", "language": "de"}
-    httpx.post(
-        f"{town.api.url}/auth/codes", json=account | {"purpose": "sign_up"}
-    ).raise_for_status()
-    form = account | {"code": code_for(town, account["email"]), "password": PASSWORD}
-    person = httpx.post(f"{town.api.url}/auth/sign-up", json=form).json()["user_id"]
-    return account["email"], Walk(person=person)
 
 
 def invite_in_german(town: Town, walker: Walk) -> tuple[str, str]:

@@ -7,13 +7,12 @@ from datetime import UTC, datetime
 import pytest
 from playwright.async_api import Page, Route, expect
 
-from tests.contract.pages.steps import HOME, START
+from tests.contract.pages.steps import DECIDE, HOME, START
 from tests.support.console import SCREEN, Phone
 from tests.support.served_town import Town, open_desk
 from tests.support.serving import bearer
 from tests.support.walks import Walk
 
-DECIDE = "select count(*) from ops.decide_incidents(array[%s]::uuid[], %s, %s, 'Kim')"
 DECISION = "select array[state, reason] from core.incident_reports where report_id = %s"
 EARLIER_DECISIONS = """
 insert into core.incident_reports (

@@ -8,9 +8,7 @@ from itertools import combinations
 import pytest
 from playwright.async_api import Page, Route, expect
 
-from tests.contract.pages.steps import change_routes
-from tests.contract.pages.test_incidents import DECIDE
-from tests.contract.pages.test_planner import ACROSS
+from tests.contract.pages.steps import ACROSS, DECIDE, change_routes
 from tests.support.console import Phone
 from tests.support.served_town import Town
 from tests.support.walks import Walk

@@ -6,13 +6,11 @@ import pytest
 from playwright.async_api import Route, expect
 
 from bench.harness.calls import CONSOLE_OPTIONS
-from tests.contract.pages.steps import settle_in
+from tests.contract.pages.steps import EAST, SEARCH, WEST, settle_in
 from tests.support.console import Phone
 from tests.support.served_town import Town
 
 # The town's crimes lie between these two points.
-WEST, EAST = (-77.033, 38.903), (-77.028, 38.9034)
-SEARCH = "**/safe_routes"
 BRIEF = "only brief directions"
 MIRRORED = "matrix(-1, 0, 0, 1, 24, 0)"  # A left turn's arrow.
 

@@ -4,8 +4,7 @@ import httpx
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import HOME, settle_in
-from tests.contract.pages.test_german import german_account
+from tests.contract.pages.steps import HOME, german_account, settle_in
 from tests.support.console import EVERYTHING_STORED, STORE, Phone, sign_in_by_dialog
 from tests.support.served_town import PASSWORD, Town
 

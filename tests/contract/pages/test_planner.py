@@ -7,23 +7,19 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.async_api import Page, Route, expect
 
-from tests.contract.pages.steps import START, change_routes, of_watch, settle_in
+from tests.contract.pages.steps import (
+    ACROSS,
+    SEARCH,
+    START,
+    change_routes,
+    of_watch,
+    plan_home,
+    settle_in,
+)
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
 
-SEARCH = "**/safe_routes"
-# The town's crimes lie between these two points, so there is more than one route.
-ACROSS = "walk#-77.033,38.903/-77.028,38.9034"
 TOWN_TIME = ZoneInfo("Asia/Tokyo")
-
-
-async def plan_home(town: Town, phone: Phone) -> None:
-    settle_in(town, phone.walker)
-    await phone.move(*START)
-    await phone.sign_in()
-    await phone.page.evaluate("""localStorage['saferoute.watchBy'] = '"screen"'""")
-    await phone.tap("Home")
-    await expect(phone.button("Start")).to_be_enabled()
 
 
 async def leave_tomorrow(phone: Phone) -> datetime:

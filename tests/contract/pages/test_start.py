@@ -8,8 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.async_api import Route, expect
 
-from tests.contract.pages.steps import DISTANCE, START, of_watch
-from tests.contract.pages.test_planner import SEARCH, plan_home
+from tests.contract.pages.steps import DISTANCE, SEARCH, START, of_watch, plan_home
 from tests.support.console import Phone
 from tests.support.served_town import Town
 
