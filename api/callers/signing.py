@@ -30,6 +30,7 @@ class Signing:
         """
         self.issuer = settings.issuer
         self.audience = settings.jwt_audience or AUDIENCE
+        self._signs_people_in = settings.session_secret is not None
         self._folder = signing_keys.folder(settings.signing_keys_directory)
         self._keys: list[SigningKey] = []
         self._files: dict[Path, SigningKey] = {}
@@ -63,10 +64,11 @@ class Signing:
         """Return the published public key with this id, or None.
 
         Raise RequestError with 503 if the key may be one that cannot be read. Clients retry that,
-        while a 401 would make them give up an SOS. A process without any key cannot judge either.
+        while a 401 would make them give up an SOS.
         """
         known = self._current()
-        if not known or (self._failure and all(key.kid != kid for key in known)):
+        may_lack_keys = self._failure or (self._signs_people_in and not known)
+        if may_lack_keys and all(key.kid != kid for key in known):
             raise unavailable("Cannot read the keys that verify tokens. Retry later.", "PGRST301")
         keys = signing_keys.published(known, time.time())
         return next((key.private.public_key() for key in keys if key.kid == kid), None)

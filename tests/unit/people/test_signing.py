@@ -166,8 +166,9 @@ async def test_a_process_that_starts_without_its_folder_leaves_the_call_to_the_o
     signing_keys.add(folder := known.signing_keys_directory)
     token = Signing(known).token(PERSON, SESSION)
     folder.rename(folder.with_name("unmounted"))
+    signing_in = Settings(_env_file=None, signing_keys_directory=folder, session_secret="s" * 40)
     with pytest.raises(RequestError) as refusal:
-        await Tokens(known).caller(f"Bearer {token}".encode())
+        await Tokens(signing_in).caller(f"Bearer {token}".encode())
     assert refusal.value.status == 503
 
 
