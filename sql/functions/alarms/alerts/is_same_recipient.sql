@@ -2,7 +2,7 @@ create or replace function core.is_same_recipient(p_alert_id uuid, p_open_id uui
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select exists (
+select exists(
     select
     from core.alert_recipients as o
     where o.alert_id = p_open_id and o.contact_id = p_contact_id and o.address in (
