@@ -213,6 +213,9 @@ class Evening:
         him = self.ask("my_contacts")[-1]["contact_id"]
         self.town.call("set_alert_settings", walker, cancel_code=CODE)
         self.ask("raise_sos")
+        # A page that heard of the alert only after its end would announce that end at any moment.
+        await self.return_to(*self.pages)
+        await self.assert_agreement()
         await self.close_by_contact()
         await self.assert_agreement()
         assert self.town.one(IS_SEEN_BY_REMOVED, walker.person, him)
