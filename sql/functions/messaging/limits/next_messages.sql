@@ -10,6 +10,8 @@ as $$
 declare
     -- This is more than core.assign_slots can give out at once.
     v_most constant integer := 20 + least(ceil(3 * p_sender.per_second), p_sender.calls_at_once, 1000);
+    -- The search passes over this many messages of a kind that have become outdated since the last sweep.
+    c_outdated constant integer := 500;
 begin
     -- The comment on core.backlog.urgency gives the order.
     return query
@@ -36,16 +38,20 @@ begin
         select b.*
         from core.message_kinds as k
         cross join lateral (
-            select m.message_id from core.waiting_messages(p_sender.channel, k.kind) as m
-            where (
-                select a.provider = p_sender.provider and not a.has_slot
-                from core.awaited_sender(m.message_id, m.channel, m.address) as a
-            )
-            order by m.next_attempt_at
-            limit v_most
-        ) as h
-        cross join lateral (
-            select l.* from core.backlog as l where l.message_id = h.message_id offset 0 -- noqa: AM09
+            select l.*
+            from (
+                select m.message_id from core.waiting_messages(p_sender.channel, k.kind) as m
+                where (
+                    select a.provider = p_sender.provider and not a.has_slot
+                    from core.awaited_sender(m.message_id, m.channel, m.address) as a
+                )
+                order by m.next_attempt_at
+                limit v_most + c_outdated
+            ) as h
+            cross join lateral (
+                select o.* from core.backlog as o where o.message_id = h.message_id offset 0 -- noqa: AM09
+            ) as l
+            limit v_most -- noqa: AM09
         ) as b
     ),
 

@@ -33,9 +33,13 @@ begin
     on conflict (channel, provider, hour_at) do update set parts = u.parts + excluded.parts;
     -- The planned messages would now leave the sender idle, or wait at the provider ahead of the next call for help.
     if abs(p_parts - coalesce(v_planned, 0)) / v_sender.per_second >= 0.5 then
-        if core.take_back_slots(v_sender) then
-            perform core.assign_slots(v_sender);
-        end if;
+        perform core.take_back_slots(v_sender);
+    end if;
+    -- The last planned message plans the next ones, because the sweep is late when the workers are busy.
+    if not exists (
+        select from core.send_slots as s where s.channel = p_channel and s.provider = p_provider and s.parts > 0
+    ) then
+        perform core.assign_slots(v_sender);
     end if;
 end
 $$;

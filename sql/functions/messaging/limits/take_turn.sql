@@ -9,6 +9,7 @@ declare
 begin
     select a.* into v_awaited from core.awaited_sender(p_message_id, p_channel, p_address) as a;
     if not found then
+        perform core.allow_for_delay(p_message_id);
         return true;
     end if;
     select s.* into v_sender from core.senders as s where s.channel = p_channel and s.provider = v_awaited.provider;

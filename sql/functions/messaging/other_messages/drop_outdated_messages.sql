@@ -7,39 +7,24 @@ set enable_bitmapscan = 'off'
 set jit = 'off'
 as $$
 declare
-    -- A sweep thus clears a hundred messages of each kind a second, and the rest of a backlog costs it nothing.
-    c_head constant integer := 200;
+    -- A sweep reads each kind until it has found this many current messages, so the rest of a backlog costs it nothing.
+    c_current constant integer := 50;
+    c_most constant integer := 1000;
+    v_kind record;
+    v_current integer;
     v_message core.outbound_messages;
-    v_why text;
 begin
-    for v_message in
-        select h.*
-        from (select distinct s.channel from core.senders as s where s.is_limited) as c
-        cross join core.message_kinds as k
-        cross join lateral (
-            select m.* from core.waiting_messages(c.channel, k.kind) as m order by m.next_attempt_at limit c_head
-        ) as h
-    loop
-        v_why := case
-            when v_message.not_after <= clock_timestamp() then 'it came too late' else core.why_withheld(v_message)
-        end;
-        continue when v_why is null and not core.is_outdated_notice(v_message);
-        perform from core.outbound_messages as m
-        where
-            m.message_id = v_message.message_id and m.status is not distinct from v_message.status
-            and m.claimed_until is not distinct from v_message.claimed_until
-        for no key update skip locked;
-        continue when not found; -- A worker has taken it meanwhile.
-        if v_why is null then
-            perform core.postpone_notice(v_message.message_id);
-        else
-            update core.outbound_messages as m set
-                status = 'failed', parameters = '{}', error = v_why, claimed_until = null
-            where m.message_id = v_message.message_id;
-        end if;
-        if v_message.kind = 'warning' then
-            perform core.pass_on_place(v_message);
-        end if;
+    for v_kind in select distinct s.channel, k.kind from core.senders as s, core.message_kinds as k where s.is_limited loop
+        v_current := 0;
+        for v_message in
+            select m.* from core.waiting_messages(v_kind.channel, v_kind.kind) as m
+            order by m.next_attempt_at
+            limit c_most
+        loop
+            continue when core.drop_if_outdated(v_message);
+            v_current := v_current + 1;
+            exit when v_current = c_current;
+        end loop;
     end loop;
 end
 $$;

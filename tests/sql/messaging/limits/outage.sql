@@ -1,5 +1,5 @@
 -- Many phones fall silent at once. Their messages wait for the sender, and hold up no call for help.
-select plan(18);
+select plan(21);
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
 select
     tests.id(w),
@@ -78,6 +78,39 @@ select isnt_empty(
     'select from core.send_slots inner join core.backlog using (message_id) where starts_at <= clock_timestamp()',
     'if a warning is over by its slot, the next one takes that slot'
 );
+
+create function pg_temp.send_first() returns void language sql as $$
+select tasks.note_message_sent((tasks.claim_message(s.message_id) ->> 'claim_id')::uuid, 'acme', s.message_id::text)
+from (select message_id from core.send_slots order by starts_at limit 1) as s
+$$;
+select pg_temp.sweep_when_idle();
+update core.send_slots set starts_at = starts_at - interval '1.5 seconds';
+update core.sender_schedules set free_at = free_at - interval '1.5 seconds';
+select pg_temp.send_first();
+select cmp_ok(
+    min(starts_at), '>', clock_timestamp() + interval '1 second',
+    'after a late message, the next one does not go to wait at the provider'
+) from core.send_slots;
+
+select pg_temp.sweep_when_idle();
+delete from core.send_slots
+where starts_at > clock_timestamp();
+update core.sender_schedules set free_at = clock_timestamp() + interval '2 seconds';
+select pg_temp.send_first();
+select isnt_empty('select from core.send_slots', 'the sender goes on without a sweep');
+
+delete from core.send_slots;
+update core.sender_schedules set free_at = clock_timestamp();
+update core.watches set state = 'active'
+where user_id <> (
+    select m.user_id from core.outbound_messages as m
+    where m.status = 'queued'
+    order by m.next_attempt_at desc
+    limit 1
+);
+select core.assign_slots(s) from core.senders as s;
+select is(cardinality(pg_temp.planned()), 1, 'outdated warnings do not keep it from a current one');
+
 delete from core.outbound_messages;
 update core.watches set state = 'active';
 select pg_temp.step();
