@@ -8,7 +8,7 @@ import psycopg
 from psycopg.rows import dict_row
 
 from common.settings import settings
-from ops.shared.database_errors import has_no_connection_left
+from ops.shared.database_errors import has_no_connection_left, rejected_role
 from ops.shared.logins import password
 
 _MEGABYTE = 1e6
@@ -100,8 +100,7 @@ def poll(names: Mapping[str, str]) -> list[ServerStatus]:
         try:
             answer = _query_server(host, port, name, is_analysts, list(names.values()))
         except psycopg.OperationalError as error:
-            is_wrong_password = "password authentication failed" in str(error)
-            if (is_wrong_password or has_no_connection_left(error)) and not is_analysts:
+            if (rejected_role(error) or has_no_connection_left(error)) and not is_analysts:
                 rejection = error
             unavailable = ServerStatus(name, "gone", address)
             reason = str(error).strip().splitlines()[0].rpartition(": ")[2]

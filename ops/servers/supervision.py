@@ -16,10 +16,11 @@ from http.client import HTTPException
 from pathlib import Path
 from signal import SIGCONT
 from typing import Any, NoReturn
-from xmlrpc.client import Fault, ServerProxy
+from xmlrpc.client import Fault
 
-from supervisor.xmlrpc import Faults, SupervisorTransport
+from supervisor.xmlrpc import Faults
 
+from common.system import supervisord
 from common.system.paths import FILES
 from ops.servers import programs, templates
 from ops.servers.waiting import wait
@@ -358,9 +359,7 @@ class Supervisor:
     def _call(self, method: str, *arguments: object) -> Any:
         # supervisord binds the resolved path, so that one fits the length limit for Unix sockets.
         url = f"unix://{self.folder.resolve()}/supervisor.sock"
-        with contextlib.closing(SupervisorTransport(serverurl=url)) as transport:
-            proxy = ServerProxy("http://127.0.0.1", transport=transport)
-            return getattr(proxy.supervisor, method)(*arguments)
+        return supervisord.call(url, method, *arguments)
 
 
 def _thaw(pid: int) -> None:

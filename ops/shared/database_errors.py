@@ -7,6 +7,7 @@ _ATTEMPT = re.compile(r"^- host: '(.*?)', port: '?(\d+)'?, hostaddr: \S+: (.*)$"
 _ADDRESS = re.compile(r"^.*failed: +(FATAL: +)?")
 _STANDBY = ("session is read-only", "server is in hot standby mode")
 _NO_PRIMARY = "the primary database is down or read-only. Look at its disks and its log"
+_WRONG_PASSWORD = re.compile(r'password authentication failed for user "(.+?)"')
 _NO_CONNECTION_LEFT = re.compile(
     "too many connections for|too many clients already|connection slots are reserved"
 )
@@ -24,11 +25,21 @@ def reason(error: Exception) -> str:
         line = text.partition("\n")[0] or type(error).__name__
         return _NO_PRIMARY if line.endswith(_STANDBY) else line
     causes = [
-        f"{host}:{port}: {_ADDRESS.sub('', line)}"
+        f"{host}:{port}: {without_address(line)}"
         for host, port, line in attempts
         if not line.endswith(_STANDBY)
     ]
     return "; ".join(dict.fromkeys(causes)) or _NO_PRIMARY
+
+
+def without_address(line: str) -> str:
+    """Return a connection's error without libpq's repetition of the address."""
+    return _ADDRESS.sub("", line)
+
+
+def rejected_role(error: BaseException) -> str | None:
+    """Return the role whose password the server has rejected, if that is the error."""
+    return found[1] if (found := _WRONG_PASSWORD.search(str(error))) else None
 
 
 def has_no_connection_left(error: BaseException) -> bool:

@@ -1,7 +1,5 @@
 """Passwords and connection strings for the PostgreSQL servers of a local installation."""
 
-import re
-
 import psycopg
 
 from common.settings import sessions, settings
@@ -33,8 +31,7 @@ def server_conninfo(port: int) -> str:
 
 def explain_failure(error: psycopg.OperationalError) -> str:
     """Return one line for the operator, which names the setting if a password was rejected."""
-    if rejected := re.search(r'password authentication failed for user "(.+?)"', str(error)):
-        role = rejected[1]
+    if role := database_errors.rejected_role(error):
         name = "admin" if role == settings().admin_user else role.removeprefix("saferoute_")
         setting = f"SAFEROUTE_{name.upper()}_PASSWORD"
         return (
@@ -52,7 +49,7 @@ def answers(conninfo: str) -> bool:
     try:
         psycopg.connect(conninfo).close()
     except psycopg.OperationalError as error:
-        if "password authentication failed" in str(error):
+        if database_errors.rejected_role(error):
             raise
         return database_errors.has_no_connection_left(error)
     return True

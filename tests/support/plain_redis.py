@@ -4,6 +4,8 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from urllib.parse import quote
 
 import redis
 
@@ -26,6 +28,13 @@ def plain_redis(folder: Path, *options: str, port: int | None = None) -> Iterato
             yield port
         finally:
             process.kill()
+
+
+@contextmanager
+def redis_server() -> Iterator[str]:
+    """Run a server and yield its URL."""
+    with TemporaryDirectory() as folder, plain_redis(Path(folder)) as port:
+        yield f"redis://:{quote(PASSWORD, safe='')}@127.0.0.1:{port}/0"
 
 
 def connect(port: int, db: int = 0) -> redis.Redis:

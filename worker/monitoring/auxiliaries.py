@@ -1,15 +1,12 @@
 """Ask supervisord or systemd about the programs that send no heartbeat, for the verdict."""
 
 import os
-from contextlib import closing
 from http.client import HTTPException
 from pathlib import Path
-from typing import Any, cast
-from xmlrpc.client import Error, ServerProxy
-
-from supervisor.xmlrpc import SupervisorTransport
+from xmlrpc.client import Error
 
 from common.heartbeat import enabled_units
+from common.system import supervisord
 
 _WATCHED = {
     *("gateway", "mirror", "reviver", "playground", "model-stand-in"),
@@ -41,9 +38,7 @@ def of_systemd(root: Path = Path("/")) -> dict[str, bool]:
 
 def _of_supervisord(url: str) -> dict[str, bool]:
     try:
-        with closing(SupervisorTransport(serverurl=url)) as transport:
-            proxy = ServerProxy("http://127.0.0.1", transport=transport)
-            found = cast(list[dict[str, Any]], proxy.supervisor.getAllProcessInfo())
+        found = supervisord.call(url, "getAllProcessInfo")
     except OSError, HTTPException, Error:
         return {}
     return {

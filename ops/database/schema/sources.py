@@ -21,6 +21,7 @@ from common.system.paths import FILES
 from ops.database.schema import drift, language_rows, migrations, queues
 from ops.database.schema.migrations import Migration
 from ops.database.schema.statements import all_made
+from ops.shared.database_errors import rejected_role
 from ops.shared.errors import OperatorError
 
 SQL = FILES / "sql"
@@ -130,7 +131,7 @@ def connect_to_server(conninfo: str, name: str) -> psycopg.Connection:
     except psycopg.errors.ConnectionTimeout:
         raise
     except psycopg.OperationalError as error:
-        if "password authentication failed" in str(error):
+        if rejected_role(error):
             raise
         for other in _MAINTENANCE_DATABASES:
             with suppress(psycopg.OperationalError):

@@ -3,7 +3,6 @@
 Each address must lead to a single server, and exactly one of these servers must be the primary.
 """
 
-import re
 from collections.abc import Iterator
 from contextlib import ExitStack
 from ipaddress import ip_address
@@ -86,7 +85,7 @@ def check(settings: Settings) -> Iterator[Finding]:
 def reason(error: psycopg.Error) -> str:
     """Return the cause of an error in one line, without libpq's repetition of the address."""
     line = error.diag.message_primary or database_errors.reason(error)
-    return re.sub(r"^.*failed: +(FATAL: +)?", "", line)
+    return database_errors.without_address(line)
 
 
 def _is_local(host: str) -> bool:

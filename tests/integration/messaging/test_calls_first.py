@@ -3,9 +3,9 @@
 import pytest
 
 from tests.fixtures.recorder import Behaviour, Recorder
-from tests.integration.worker.test_queues import redis_server
 from tests.support import alert_calls
 from tests.support.alert_calls import MUM
+from tests.support.plain_redis import redis_server
 from tests.support.queries import scalar
 from tests.support.workers import Workers, wait_until
 

@@ -1,9 +1,7 @@
 """Tests the task queues in PostgreSQL, and Redis as an alternative broker."""
 
 import signal
-import subprocess
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from typing import Any
 
 import pytest
@@ -12,8 +10,8 @@ from psycopg.types.json import Jsonb
 from pydantic import SecretStr
 
 from common.settings import Settings
-from ops.servers import redis_cluster
 from tests.support import alert_calls
+from tests.support.plain_redis import redis_server
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.waiting import MAX_WAIT_S
@@ -169,20 +167,6 @@ def test_with_redis_only_the_workers_of_its_own_queue_deliver_a_task_again() -> 
         for queue, queued in (("alarm", 0), ("default", 0), ("bulk", 1)):
             channel(queue).qos.restore_visible()
             assert running.client.llen("bulk") == queued
-
-
-@contextmanager
-def redis_server() -> Iterator[str]:
-    """Start a standalone Redis, and yield its URL."""
-    port = free_port()
-    with subprocess.Popen(
-        [redis_cluster.program(), "--port", str(port), "--bind", "127.0.0.1", "--save", ""],
-        stdout=subprocess.DEVNULL,
-    ) as process:
-        try:
-            yield f"redis://127.0.0.1:{port}/0"
-        finally:
-            process.kill()
 
 
 def test_alarms_are_raised_even_if_the_check_of_walks_fails(
