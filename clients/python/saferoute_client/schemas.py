@@ -1522,6 +1522,7 @@ class RaiseSosArguments(TypedDict):
     accuracy_m: NotRequired[float | None]
     countdown_s: NotRequired[int | None]
     time_zone: NotRequired[str | None]
+    position_at: NotRequired[str | None]
 
 
 class ReachableSafelyArguments(TypedDict):
@@ -1952,6 +1953,7 @@ class Sos(TypedDict):
     accuracy_m: NotRequired[float | None]
     countdown_s: NotRequired[int | None]
     time_zone: NotRequired[str | None]
+    position_at: NotRequired[str | None]
 
 
 class Fix(TypedDict):

@@ -23,8 +23,8 @@ export function newCall(fix, silent) {
  * can leave before any later call arrives.
  * @param {import("../shared/position.js").Fix} fix
  */
-export const moveWaitingSos = ({ lon, lat, accuracy }) =>
-  outbox.amend(({ name }) => name === "raise_sos", { lon, lat, accuracy_m: accuracy });
+export const moveWaitingSos = ({ lon, lat, accuracy, at }) =>
+  outbox.amend(({ name }) => name === "raise_sos", { lon, lat, accuracy_m: accuracy, position_at: new Date(at).toISOString() });
 
 /** Queue a position for her alert. The SOS may be on its way already, so changing it is not enough. @param {import("../shared/position.js").Fix} fix */
 export async function queuePosition(fix) {

@@ -45,7 +45,11 @@ begin
         and not core.is_swapped_in_walk(call.journey_id, p_lon, p_lat)
     then
         call.geom := st_setsrid(st_makepoint(p_lon, p_lat), 4326);
-        call.position_at := least(p_call.position_at, core.called_at(call));
+        if not p_call.position_at <@ core.accepted_times(p_call.raised_at) then
+            call.position_at := null;
+            left_out := array_append(left_out, 'position_at');
+        end if;
+        call.position_at := least(coalesce(call.position_at, call.pressed_at), call.raised_at);
         position_from := 'app';
         if p_call.accuracy_m >= 'infinity' then
             call.accuracy_m := null;

@@ -1,5 +1,5 @@
 -- A delayed SOS records when the button was pressed, when the server received it, and how old the position is.
-select plan(23);
+select plan(27);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
@@ -144,4 +144,19 @@ reset role;
 select is(
     pg_temp.ago(pg_temp.claimed(pg_temp.alert(9)) -> 'parameters', 'position_at'), 60, 'the message states the position''s age'
 );
+
+-- She has run on while her SOS was waiting for the network.
+create function pg_temp.moved(n integer, p_ago interval) returns json language sql as $$
+select api.raise_sos(
+    pg_temp.alert(n), lon => -77.02, lat => 38.93, raised_at => now() - interval '20 minutes', position_at => now() - p_ago
+)
+$$;
+select tests.zoe();
+select is(pg_temp.ago(pg_temp.moved(11, '5 minutes'), 'position_at'), 5, 'a position can be newer than the press');
+reset role;
+select is(pg_temp.ago(pg_temp.claimed(pg_temp.alert(11)) -> 'parameters', 'position_at'), 5, 'the message has its time');
+select tests.zoe();
+select is(pg_temp.ago(pg_temp.moved(12, '-5 minutes'), 'position_at'), 0, 'a position is never newer than the call');
+select is(pg_temp.moved(13, '50 years') ->> 'left_out', '["position_at"]', 'an impossible time of a position is left out');
+reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
