@@ -5,7 +5,7 @@ import asyncio
 import json
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
 from statistics import mean, median
@@ -14,9 +14,9 @@ from uuid import uuid4
 
 import uvloop
 
-from bench.alerts.crowd import slow_down
+from bench.alerts.crowd import ROUNDS, slow_down
 from bench.alerts.platform import Platform, platform
-from bench.report import Result, update_result
+from bench.report import Result, show, update_result
 from tests.ha.people import LAT, LON
 from worker.channels.sms_parts import parts_of
 
@@ -52,7 +52,8 @@ _FALL_SILENT = "update core.watches set silence_after = '10 seconds', next_look_
 _CANCEL = "select core.end_alerts(w, null, null, 'cancelled') from unnest(%s::uuid[]) as w"
 _STATE = """
 select (select count(*) from core.alerts where ended_at is null),
-    (select count(*) from core.backlog),
+    (select count(*) from core.sendable_deliveries)
+    + (select count(*) from core.outbound_messages where status in ('queued', 'claimed')),
     (select count(*) from core.owed_messages where due_at <= now()),
     (select count(*) from pgmq.q_alarm where vt <= now())
 """
@@ -188,20 +189,32 @@ def _results(running: Platform, times: Times, what: str, rate: float) -> list[Re
     ]
 
 
+def _round(walks: int, seconds: float, rate: float) -> list[Result]:
+    """Play one outage on a new platform."""
+    what = f"an outage of {walks:,} phones for {seconds:g} s at rate {rate:g}"
+    with platform() as running:
+        slow_down(running, rate)
+        times = uvloop.run(_Outage(running, walks, seconds).play())
+        results = _results(running, times, what, rate)
+    show("One round", results)
+    return results
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--walks", type=int, default=3000, help="silent phones, at most 4,900")
     parser.add_argument("--seconds", type=float, default=200, help="how long they are silent")
     parser.add_argument("--rate", type=float, default=1, help="SMS parts, and calls, a second")
-    parser.add_argument("--try", dest="is_try", action="store_true", help="record nothing")
+    parser.add_argument("--try", dest="is_try", action="store_true", help="one unrecorded round")
     given = parser.parse_args()
     if not (0 < given.walks <= 4900 and 90 <= given.seconds <= 1000):
         parser.error("--walks must be 1 to 4900, and --seconds 90 to 1000")
-    with platform() as running:
-        slow_down(running, given.rate)
-        times = uvloop.run(_Outage(running, given.walks, given.seconds).play())
-        what = f"an outage of {given.walks:,} phones for {given.seconds:g} s at rate {given.rate:g}"
-        results = _results(running, times, what, given.rate)
+    count = 1 if given.is_try else ROUNDS
+    rounds = [_round(given.walks, given.seconds, given.rate) for _ in range(count)]
+    results = [
+        replace(same[0], value=median(each.value for each in same), rounds=count)
+        for same in zip(*rounds, strict=True)
+    ]
     update_result(Path(__file__).parent, "Alerts", results, given.is_try)
 
 

@@ -25,7 +25,7 @@ from tests.support.released_server import CONTACT, Server
 from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import check_out
 
-RELEASE, COMMIT, ITS_STORE = "1.5.0", "a4834f4", "/web/any/console/store.js"
+RELEASE, COMMIT = "1.6.0", "39500b9"
 ROUNDS = 11
 START, HOME = {"longitude": -77.034, "latitude": 38.9}, {"lon": -77.027, "lat": 38.907}
 SLOW_4G = {
@@ -67,13 +67,12 @@ class Console:
     """A running version of the console, and a walker who has a home and a contact there."""
 
     url: str
-    store: str
     person: str
     token: str
 
 
 @contextmanager
-def serving(commit: str | None, store: str, folder: Path) -> Iterator[Console]:
+def serving(commit: str | None, folder: Path) -> Iterator[Console]:
     """Run a commit, or else the working tree, as a public server with a small town."""
     folder.mkdir()
     server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
@@ -85,7 +84,7 @@ def serving(commit: str | None, store: str, folder: Path) -> Iterator[Console]:
         token = server.run("token", "--sub", person).strip()
         server.call("save_place", token, place_id=str(uuid4()), name="Lodge", **HOME)
         server.ask(CONTACT, person)
-        yield Console(f"http://127.0.0.1:{port}", store, person, token)
+        yield Console(f"http://127.0.0.1:{port}", person, token)
     finally:
         server.attempt("stack", "clean", "--yes")
 
@@ -98,10 +97,10 @@ async def visit(browser: Browser, console: Console) -> dict[str, float]:
         viewport=SCREEN, geolocation=START, permissions=["geolocation"], service_workers="block"
     ) as context:
         page = await context.new_page()
-        await page.goto(console.url + console.store)
+        await page.goto(console.url + STORE)
         ends = (time.time() + 600) * 1000
         session = {"access": console.token, "person": console.person, "ends": ends}
-        await page.evaluate(_KEEP_SESSION, [console.store, session])
+        await page.evaluate(_KEEP_SESSION, [STORE, session])
         tools = await context.new_cdp_session(page)
         await tools.send("Network.enable")
         await tools.send("Network.emulateNetworkConditions", SLOW_4G)
@@ -138,8 +137,8 @@ def main() -> None:
     with temporary_folder() as folder:
         os.environ[RUN_FOLDER] = str(folder)  # The release is unpacked there.
         with (
-            serving(COMMIT, ITS_STORE, folder / "theirs") as theirs,
-            serving(None, STORE, folder / "ours") as ours,
+            serving(COMMIT, folder / "theirs") as theirs,
+            serving(None, folder / "ours") as ours,
         ):
             results = asyncio.run(compare(ours, theirs, 1 if is_try else ROUNDS))
     write_result(Path(__file__).parent, f"The console against {RELEASE}", results, is_try)
