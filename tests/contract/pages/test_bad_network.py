@@ -14,7 +14,7 @@ from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import MAX_WAIT_S, eventually
 
 PLACE_OF_CALL = "select max(st_y(geom)) from core.alerts where user_id = %s"
-NEWEST_PLACE = "select max(st_y(geom)) from core.alert_positions where user_id = %s"
+IS_CALL_NEWER_THAN_PRESS = "select position_at > pressed_at from core.alerts where user_id = %s"
 HAS_QUEUED = """async (lat) => {
   const {src} = document.querySelector("script[src*='/console/']");
   const {outbox} = await import(new URL("../shared/outbox.js", src));
@@ -88,8 +88,8 @@ async def test_a_waiting_sos_follows_her_and_leaves_after_its_page_is_closed(
     await page.goto("about:blank")
     assert alerts(town, used_phone) == []
     network.switch(None)
-    await asyncio.to_thread(eventually, lambda: town.one(NEWEST_PLACE, her) == fled_to)
-    assert town.one(PLACE_OF_CALL, her) == fled_to
+    await asyncio.to_thread(eventually, lambda: town.one(PLACE_OF_CALL, her) == fled_to)
+    assert town.one(IS_CALL_NEWER_THAN_PRESS, her)
 
 
 async def test_a_reload_during_start_keeps_the_walk_on_this_phone(town: Town, phone: Phone) -> None:
@@ -111,3 +111,14 @@ async def test_a_reload_during_start_keeps_the_walk_on_this_phone(town: Town, ph
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("you can lock your phone")
     assert of_watch(town, phone, "expected_at") == deadline
+
+
+async def test_a_start_on_a_silent_network_says_that_nobody_watches_yet(
+    used_phone: Phone, network: Relay
+) -> None:
+    page = used_phone.page
+    await used_phone.tap(TIMER)
+    await page.get_by_label("Minutes from now").wait_for()
+    network.switch("silent")
+    await used_phone.tap("Start")
+    await expect(page.get_by_text("not being watched yet")).to_be_in_viewport()

@@ -22,7 +22,7 @@ ENGLISH_WORDS = re.compile(
 # Hidden elements count too, because they are the notices that some other state would show.
 ALL_TEXT = """() => {
   const found = [document.title];
-  // The dialog for signing in is worded anew whenever it opens.
+  // The dialog for signing in is translated whenever it opens.
   const others = "script, style, noscript, [lang]:not(html), #language, #sign-in:not([open])";
   for (const element of document.body.querySelectorAll("*")) {
     if (element.closest(others)) continue;

@@ -190,6 +190,18 @@ async def test_sos_works_beside_a_dialog(town: Town, phone: Phone, opener: str) 
     await page.locator("#help-state").click(trial=True)
 
 
+async def test_sos_works_beside_the_dialog_of_an_ended_alert(town: Town, phone: Phone) -> None:
+    page = phone.page
+    await set_out(town, phone, "screen")
+    await page.locator("#sos").click()
+    await page.locator("#help-cancel").click()
+    await expect(page.locator("#help-cancel")).to_be_hidden()
+    await expect(page.locator("#help")).to_be_visible()
+    async with page.expect_response("**/raise_sos") as answer:
+        await tap_dimmed(page, "#sos")
+    assert (await answer.value).ok
+
+
 async def test_the_page_can_be_hidden_while_it_lists_the_places(phone: Phone) -> None:
     page = phone.page
     await store_places(phone, [(-77.0305, 38.89 + 0.003 * n) for n in range(10)], 200)

@@ -133,7 +133,7 @@ export class PlaceField {
     }
   }
 
-  /** Give the place another name, without choosing it anew. @param {Place | null} place */
+  /** Give the place another name, without choosing it again. @param {Place | null} place */
   rename(place) {
     if (place) {
       this.place = place;

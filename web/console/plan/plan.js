@@ -39,6 +39,7 @@ const TYPING_PAUSE_MS = 250;
 const FRESH_FIX_MS = 30000;
 /** A timer waits at most this long for a position, because it works without one. */
 const TIMER_FIX_MS = 1000;
+const SLOW_START_MS = 2000;
 /**
  * The pauses before each retry of a search. The first is the Retry-After of an overloaded server. Each is made up to half longer at random,
  * so that phones do not all retry at once.
@@ -283,9 +284,16 @@ async function startByTime(form) {
   }
 }
 
-function start() {
+/** If the start takes long, say so. She might otherwise put her phone away, and believe that she is watched. */
+async function start() {
   const form = timeAndNote();
-  return form ? startByTime(form) : startOnRoute();
+  const notice = setInterval(() => say(byId("plan-starting"), document.querySelector("dialog[open]") ? "" : t("starting")), SLOW_START_MS);
+  try {
+    await (form ? startByTime(form) : startOnRoute());
+  } finally {
+    clearInterval(notice);
+    say(byId("plan-starting"), "");
+  }
 }
 
 /**

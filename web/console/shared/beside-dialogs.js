@@ -25,13 +25,15 @@ export function isHitThroughBackdrop({ target, clientX: x, clientY: y }, id) {
   return target instanceof HTMLDialogElement && !isHit(target) && isHit(byId(id));
 }
 
+/** Return whether a dialog shows her open SOS, which a double tap would send twice. @param {HTMLDialogElement} dialog */
+const showsOwnSos = (dialog) => dialog.matches("#help:not(.practice)") && Boolean(byId("sos").dataset.state);
+
 /** @param {MouseEvent} event */
 function tapThroughBackdrop(event) {
   const target = /** @type {HTMLDialogElement} */ (event.target);
   if (isHitThroughBackdrop(event, "leave")) {
     byId("leave").click();
-  } else if (isHitThroughBackdrop(event, "sos") && target.id !== "help") {
-    // Beside the dialog of the SOS itself, a double tap would send it twice.
+  } else if (isHitThroughBackdrop(event, "sos") && !showsOwnSos(target)) {
     pressSos("sos", target);
   }
 }

@@ -20,12 +20,14 @@ import { inMinutes, minutesAllowed, WITHOUT_POSITIONS } from "./watch-changes.js
 
 /** A position of this age shows that the browser can locate her. */
 const RECENT_FIX_MS = 60000;
+/** Start waits at most this long to hear of a walk on another device. */
+const PATIENCE_MS = 3000;
 /** The server takes this start to mean that the position is unknown. */
 const NOWHERE = { lon: 0, lat: 0 };
 
 /** Ask about each walk that is still watched, because a forgotten one would raise an alarm. Resolves to whether none is left. */
 async function endEarlierWalks() {
-  await findWalkElsewhere();
+  await Promise.race([findWalkElsewhere(), new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
   if (!tracking.walk) {
     return true;
   }
