@@ -236,6 +236,10 @@ function take(message) {
     through = message.seq;
     walk = message;
   } else if (message.type === "position" && walk) {
+    // A stream that has stalled brings positions which a poll has overtaken.
+    if (path.length && message.seq <= path[path.length - 1][2]) {
+      return;
+    }
     if (!(message.accuracy_m > 200)) {
       // Leave out of the path any position whose accuracy is worse than 200 m, as the server does.
       path.push([message.lon, message.lat, message.seq]);

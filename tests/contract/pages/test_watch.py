@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import json
 import re
 from datetime import UTC, datetime, timedelta
 
@@ -133,6 +134,28 @@ async def test_a_slow_snapshot_does_not_replace_a_newer_position(town: Town, pag
     await expect(page.locator("#battery")).to_contain_text("33 %")
     assert await page.locator("#position").inner_text() == "38.90270, -77.03000"
     await expect(page.locator("#length")).to_contain_text("about 300 m")
+
+
+async def test_a_stalled_stream_does_not_move_her_back(town: Town, page: Page) -> None:
+    held: asyncio.Queue[Route] = asyncio.Queue()
+    await page.route(lambda url: "heartbeat" in url, lambda route: held.put(route))
+    walk = town.walk()
+    await page.goto(town.share(walk)["link"])
+    stream = await held.get()
+    town.moves(walk)
+    town.moves(walk, ahead_s=25, lat=38.9027)
+    async with page.expect_response(lambda answer: "once=true" in answer.url) as snapshot:
+        await page.get_by_role("button", name="Refresh").click()
+    lon, lat, seq = (await (await snapshot.value).json())["path"][0]
+    await expect(page.locator("#position")).to_have_text("38.90270, -77.03000")
+
+    frames = (
+        {"type": "position", "lon": lon, "lat": lat, "seq": seq, "recorded_at": at()},
+        {"type": "journey_alert", "alert": "sos", "seq": seq},
+    )
+    await stream.fulfill(body="".join(f"data: {json.dumps(frame)}\n\n" for frame in frames))
+    await expect(page.get_by_role("status")).to_contain_text("asked for help")
+    assert await page.locator("#position").inner_text() == "38.90270, -77.03000"
 
 
 async def test_the_status_shows_an_sos_and_then_the_end(town: Town, page: Page) -> None:
