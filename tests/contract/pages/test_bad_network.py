@@ -92,25 +92,44 @@ async def test_a_waiting_sos_follows_her_and_leaves_after_its_page_is_closed(
     assert town.one(IS_CALL_NEWER_THAN_PRESS, her)
 
 
-async def test_a_reload_during_start_keeps_the_walk_on_this_phone(town: Town, phone: Phone) -> None:
-    page, is_watched = phone.page, asyncio.Event()
+@pytest.mark.parametrize("call", ["start_journey", "watch_journey"])
+async def test_a_reload_during_start_keeps_the_walk_on_this_phone(
+    town: Town, phone: Phone, call: str
+) -> None:
+    page, has_arrived = phone.page, asyncio.Event()
 
     async def withhold_answer(route: Route) -> None:
         await route.fetch()
-        is_watched.set()
+        has_arrived.set()
 
     somebody_agrees(town, phone.walker)
     await phone.move(*START)
     await phone.sign_in()
-    await page.route("**/rpc/watch_journey", withhold_answer, times=1)
+    await page.route(f"**/rpc/{call}", withhold_answer, times=1)
     await phone.tap(TIMER)
     await page.get_by_label("Minutes from now").wait_for()
     await phone.tap("Start")
-    await is_watched.wait()
-    deadline = of_watch(town, phone, "expected_at")
+    await has_arrived.wait()
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("you can lock your phone")
-    assert of_watch(town, phone, "expected_at") == deadline
+    assert of_watch(town, phone, "round(extract(epoch from expected_at - now()) / 300) * 5") == 20
+
+
+async def test_a_start_whose_answer_is_lost_leaves_no_open_walk(town: Town, phone: Phone) -> None:
+    async def lose_answer(route: Route) -> None:
+        await route.fetch()
+        await route.abort()
+
+    somebody_agrees(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await phone.page.route("**/rpc/start_journey", lose_answer)
+    await phone.tap(TIMER)
+    await phone.page.get_by_label("Minutes from now").wait_for()
+    await phone.tap("Start")
+    await expect(phone.page.locator("#plan-trouble")).to_contain_text("No connection")
+    is_over = "select bool_and(ended_at is not null) from core.journeys where user_id = %s"
+    await asyncio.to_thread(eventually, lambda: town.one(is_over, phone.walker.person))
 
 
 async def test_a_start_on_a_silent_network_says_that_nobody_watches_yet(

@@ -1,12 +1,19 @@
 // @ts-check
-// Set up the watch of a new walk. The walk is stored before the first call, because the page may be reloaded before the answer arrives.
+// Set up a new walk and its watch. The walk is stored before the first call, because the page may be reloaded before the answer arrives.
 
 import { person } from "../account/session.js";
 import { rpc } from "../shared/call.js";
+import { now } from "../shared/clock.js";
 import { outbox } from "../shared/outbox.js";
 import { read, remove, write } from "../shared/store.js";
 
 /** @typedef {[import("../shared/client.js").Name, object][]} Calls */
+
+/** If the server has not confirmed a start, a page that is opened later than this gives it up. She may be home by then. */
+const RESUME_MS = 60000;
+
+/** End a journey that has no watch. If it stayed open, her next SOS would name its destination. @param {string} journey_id */
+const giveUp = (journey_id) => outbox.add("end_journey", { journey_id, arrived: false });
 
 /** @param {string} journey_id @param {Calls} calls */
 async function queue(journey_id, calls) {
@@ -23,7 +30,7 @@ async function send(journey_id, calls) {
       watch = await rpc(name, { journey_id, ...given });
     } catch (error) {
       if (!watch && !error.isPassing) {
-        await outbox.add("end_journey", { journey_id, arrived: false });
+        await giveUp(journey_id);
         throw error;
       }
       await queue(journey_id, calls.slice(done));
@@ -34,17 +41,27 @@ async function send(journey_id, calls) {
 }
 
 /**
- * Send the calls that set up a watch, and resolve to the watch, or to undefined if the server has confirmed none of them.
+ * Start a journey, and send the calls that set up its watch. Resolve to the watch, or to undefined if the server has confirmed none of them.
  *
  * If a response is lost, the server may already be watching. The remaining calls then go to the outbox, because ending the walk instead
  * could tell her contacts that something is wrong.
  * @param {import("./tracking.js").Walk} walk
+ * @param {object} ends The arguments of `start_journey`.
  * @param {Calls} calls
  */
-export async function setUpWatch(walk, calls) {
-  await write("set-up", { walk, calls });
+export async function setUpWatch(walk, ends, calls) {
+  const { journey_id } = walk;
+  await write("set-up", { walk, ends, calls });
   try {
-    const watch = await send(walk.journey_id, calls);
+    await rpc("start_journey", { journey_id, ...ends }).catch(async (error) => {
+      // Only the answer may have been lost.
+      if (error.isPassing && navigator.onLine) {
+        await giveUp(journey_id);
+      }
+      throw error;
+    });
+    await write("set-up", { walk, calls });
+    const watch = await send(journey_id, calls);
     await write("walk", walk);
     return watch;
   } finally {
@@ -55,9 +72,15 @@ export async function setUpWatch(walk, calls) {
 /** Store the walk whose set-up an earlier page has left unfinished, and queue its calls. Repeating them changes nothing. */
 export async function finishSetUp() {
   const left = await read("set-up");
-  if (left && left.walk.person === (await person())) {
-    await queue(left.walk.journey_id, left.calls);
-    await write("walk", left.walk);
-    await remove("set-up");
+  if (!left || left.walk.person !== (await person())) {
+    return;
   }
+  const { walk, ends, calls } = left;
+  if (ends && now() - walk.startedAt > RESUME_MS) {
+    await giveUp(walk.journey_id);
+  } else {
+    await queue(walk.journey_id, ends ? [["start_journey", ends], ...calls] : calls);
+    await write("walk", walk);
+  }
+  await remove("set-up");
 }

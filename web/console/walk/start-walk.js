@@ -5,7 +5,6 @@ import { languageTaken, signedIn } from "../account/account.js";
 import { askForFirstContact } from "../account/first-contact.js";
 import { person } from "../account/session.js";
 import { wishes } from "../plan/wishes.js";
-import { rpc } from "../shared/call.js";
 import { phoneTimeZone } from "../shared/city.js";
 import { now } from "../shared/clock.js";
 import { showDialog } from "../shared/dialog.js";
@@ -80,7 +79,7 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
     startedAt: now(),
   };
   const { lon, lat } = from ?? NOWHERE;
-  await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
+  const ends = { from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() };
   const expected_at = minutes === null ? routeDeadline : inMinutes(minutes);
   const checks = {
     expected_at,
@@ -101,5 +100,5 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
   if (note) {
     calls.push(["set_walk_note", { note }]);
   }
-  await takeUp(walk, await setUpWatch(walk, calls));
+  await takeUp(walk, await setUpWatch(walk, ends, calls));
 }

@@ -63,7 +63,7 @@ async function followLink() {
 
 /** Show how the last walk ended and what her contacts were told, or a notice if its end has not reached the server yet. */
 async function drawEnded() {
-  const isWaiting = (await outbox.waiting()).some(({ name }) => name === "end_journey");
+  const isWaiting = (await outbox.waiting()).some((call) => call.name === "end_journey" && "walk" in call);
   const { ended } = tracking;
   byId("offer-timer").hidden = !ended?.isUnwatched;
   if (ended?.isUnwatched) {
