@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import json
 import re
 from datetime import UTC, datetime, timedelta
 
