@@ -50,4 +50,8 @@ def test_two_hosts_are_added_then_one_loses_power_and_both_are_drained(scene):
     finally:
         resize(scene.cluster, 0)
     assert [str(call) for call in failed] == []
+    assert not [each for each in scene.measured[-1].concerns if each.startswith("programs")]
+    with scene.primary() as db:
+        wanted = db.execute("select host from ops.programs where state <> 'removed'").fetchall()
+    assert not [host for (host,) in wanted for each in (first, second) if str(each.address) in host]
     assert not {"s1", "s2"} & namespaces.existing(grown.inventory)
