@@ -81,3 +81,15 @@ async def test_a_risky_stretch_lists_the_crimes_and_the_accepted_reports_near_it
     )
     await expect(records).not_to_contain_text("a secret")
     await phone.check("records")
+
+
+@pytest.mark.webgl
+async def test_the_map_does_not_wait_for_a_silent_server(town: Town, page: Page) -> None:
+    await page.goto(f"{town.api.url}/walk")
+    await page.wait_for_function("() => localStorage['saferoute.cities']")
+    await page.route("**/rpc/cities*", lambda _: None)
+    await page.reload()
+    given_up: list[str] = []
+    page.on("requestfailed", lambda request: given_up.append(request.url))
+    await expect(page.locator("#map canvas")).to_be_visible()
+    assert not [url for url in given_up if "/rpc/cities" in url]

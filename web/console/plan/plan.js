@@ -362,7 +362,7 @@ export async function beginPlan() {
   byId("clear").onclick = () => to.set(null);
   beginWatch(onPress);
   onPress("plan-route-options", async () => (await chooseOptions(near)) && replan());
-  onPress("start", start);
+  buttonsReportingTo(byId("plan-trouble"), (error) => `${t("not_started")} ${reason(error)}`)("start", start);
   for (const name of MODES) {
     byId(`mode-${name}`).onclick = () => chooseMode(name);
   }

@@ -23,6 +23,7 @@ const FALLBACK_NUMBER = "112";
 const NEAR_CITY_M = 100000;
 /** The local facts are requested again after a move of this length. */
 const MOVED_M = 2000;
+const PATIENCE_MS = 2000;
 
 /** @type {City[]} */
 let cities = recallList("cities") ?? [];
@@ -70,8 +71,7 @@ function nearestCity() {
   return city;
 }
 
-/** Resolve to the walker's city, or undefined if none is known. Without a network, the cached list of cities is used. */
-export async function currentCity() {
+async function learnCities() {
   loading ??= rpc("cities", {}, { bearer: null }).then(
     (found) => {
       cities = found;
@@ -83,6 +83,12 @@ export async function currentCity() {
   if (cities.length > 1 && !lastFix() && !cities.some(hasPhoneZone)) {
     await refreshLocalFacts();
   }
+}
+
+/** Resolve to the walker's city, or undefined if none is known. If the network fails or hangs, the cached list of cities is used. */
+export async function currentCity() {
+  const patience = cities.length ? [new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))] : [];
+  await Promise.race([learnCities(), ...patience]);
   return nearestCity();
 }
 

@@ -294,6 +294,7 @@ async function share() {
   inputById("link").value = url;
   byId("link-field").hidden = false;
   inputById("link").select();
+  byId("link").scrollIntoView({ block: "center" });
   // `navigator.share` rejects if the walker closes the phone's share dialog. That is not an error, so ignore it.
   await navigator.share?.({ url }).then(hideLink, () => null);
 }
