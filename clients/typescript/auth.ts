@@ -17,9 +17,9 @@ const ENDED = /^(SR041|SR230)$/;
 const REFUSED = /^(PGRST30.|SR041|SR230)$/;
 
 const hasCode = (error: unknown, codes: RegExp) => error instanceof SafeRouteError && codes.test(error.code);
-/** The status is 401, because signing in helps and a better network does not. */
 /** A refresh reports every ended session as SR041, and names a deletion in its details. */
 const isDeleted = (error: unknown) => error instanceof SafeRouteError && [error.code, error.details].includes("SR230");
+/** The status is 401, because signing in helps and a better network does not. */
 const unreadable = () => new SafeRouteError(401, "", "The storage of this device cannot be read. Sign in again.");
 
 /** These functions let the queue send a person's calls while it has her token. */
