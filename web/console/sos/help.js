@@ -110,7 +110,8 @@ async function confirm(id, answer) {
 /** Send an SOS. Throws only if the queue's further attempts cannot help. @param {any} call */
 async function sendSos(call) {
   // Each read of the storage delays the request, so it is asked only if the page knows of nobody.
-  const queued = Promise.resolve(state.person || person()).then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
+  const who = Promise.resolve(state.person || person());
+  const queued = who.then((me) => outbox.sendSos({ ...call, countdown_s: me ? preference("countdown") : 0 }));
   queuing = queued.catch(() => null);
   queued.then(() => Promise.all([sendAfterClosing(), releasePositions(), call.lon ?? queueOldPosition()])).catch(() => null);
   const isFinal = (error) => error.status === 401 || (!error.isPassing && error.code?.startsWith("SR"));
