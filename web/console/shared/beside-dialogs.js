@@ -25,8 +25,9 @@ export function isHitThroughBackdrop({ target, clientX: x, clientY: y }, id) {
   return target instanceof HTMLDialogElement && !isHit(target) && isHit(byId(id));
 }
 
-/** Return whether a dialog shows her open SOS, which a double tap would send twice. @param {HTMLDialogElement} dialog */
-const showsOwnSos = (dialog) => dialog.matches("#help:not(.practice)") && Boolean(byId("sos").dataset.state);
+/** Return whether a dialog shows her SOS, which a double tap would send twice. @param {HTMLDialogElement} dialog */
+const showsOwnSos = (dialog) =>
+  dialog.matches("#help:not(.practice)") && Boolean(byId("sos").dataset.state || dialog.dataset.state === "signed_out");
 
 /** @param {MouseEvent} event */
 function tapThroughBackdrop(event) {
