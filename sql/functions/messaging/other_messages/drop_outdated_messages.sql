@@ -14,7 +14,9 @@ declare
     v_current integer;
     v_message core.outbound_messages;
 begin
-    for v_kind in select distinct s.channel, k.kind from core.senders as s, core.message_kinds as k where s.is_limited loop
+    for v_kind in
+        select distinct s.channel, k.kind from core.senders as s cross join core.message_kinds as k where s.is_limited
+    loop
         v_current := 0;
         for v_message in
             select m.* from core.waiting_messages(v_kind.channel, v_kind.kind) as m
