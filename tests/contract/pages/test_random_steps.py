@@ -4,6 +4,7 @@ import asyncio
 import random
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
+from datetime import UTC, datetime
 
 import httpx
 from playwright.async_api import Page, Route, expect
@@ -142,8 +143,14 @@ class Evening:
             end_alert(self.town, self.phone.walker, "resolved", "contact")
             await self.return_to(*self.pages)
 
+    def end_alerts(self, **more: str) -> None:
+        """Without the time of her tap, this would count as a repeat, and leave an alert open."""
+        said_at = datetime.now(UTC).isoformat()
+        self.town.call("end_all_alerts", self.phone.walker, said_at=said_at, **more)
+        assert self.is_silent() is None
+
     async def say_safe(self) -> None:
-        self.ask("end_all_alerts")
+        self.end_alerts()
         await self.return_to(*self.pages)
 
     async def go_offline(self) -> None:
@@ -227,7 +234,7 @@ class Evening:
         await dialog.get_by_role("button", name="Remove", exact=True).press("Enter")
         await expect(dialog).to_be_hidden()
         assert not self.town.one(IS_SEEN_BY_REMOVED, walker.person, him)
-        self.town.call("end_all_alerts", walker, code=CODE)
+        self.end_alerts(code=CODE)
         self.town.database.execute(FORGET_CODE, [walker.person])
         await self.return_to(*self.pages)
 

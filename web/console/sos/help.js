@@ -180,7 +180,8 @@ async function poll() {
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false, needsSignIn: false });
     if (alert?.state !== before) {
-      refreshAlerts();
+      // The page may already know of a newer alert, which it could not show while this one seemed open.
+      refreshAlerts().then(findAlert);
     }
     if (alert?.ended_at && alert.isHere && !alert.drill) {
       await followAfterEnd(alert.ended_at);
