@@ -11,7 +11,7 @@ import typer
 
 from ops.ai import invoices as ai_invoices
 from ops.ai import reconciling as ai_reconciling
-from ops.loading.crimes.decoding import Encoding
+from ops.loading.files.decoding import Encoding
 from ops.shared import console, maintenance
 from ops.shared.errors import OperatorError
 

@@ -10,11 +10,12 @@ from decimal import Decimal
 from itertools import chain, islice
 from pathlib import Path
 
-from ops.loading.crimes import text as crime_text
-from ops.loading.crimes import workbooks as crime_workbooks
-from ops.loading.crimes.files import most_unpacked
-from ops.loading.crimes.formats import FileError, Format, FormatName, plain
-from ops.loading.crimes.tables import SAMPLE_ROWS, Row, find_header
+from ops.loading.crimes.formats import Format, FormatName
+from ops.loading.files import text, workbooks
+from ops.loading.files.contents import most_unpacked
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
+from ops.loading.files.tables import SAMPLE_ROWS, Row, find_header
 
 _UNIT = re.compile(r"\(([^()]*)\)\s*$")
 _SYMBOLS = {"$": "USD", "€": "EUR", "£": "GBP", "¥": "JPY", "₹": "INR"}
@@ -151,14 +152,14 @@ def read(
     try:
         with path.open("rb") as stream:
             most = most_unpacked(path.stat().st_size)
-            if crime_workbooks.is_workbook(stream, most):
-                sheets = [list(sheet) for _, sheet in crime_workbooks.sheets(stream)]
+            if workbooks.is_workbook(stream, most):
+                sheets = [list(sheet) for _, sheet in workbooks.sheets(stream)]
                 found = [
                     rows for rows in sheets if find_header(rows[:SAMPLE_ROWS], KINDS) is not None
                 ]
                 rows = iter((found or sheets or [[]])[0])
             else:
-                rows = crime_text.rows(stream, KINDS, most, encoding)
+                rows = text.rows(stream, KINDS, most, encoding)
             return _invoice(rows, month, rate, project)
     except FileError as error:
         raise FileError(f"{path.name} {error}") from error

@@ -8,7 +8,7 @@ import re
 import unicodedata
 from functools import cached_property
 
-from ops.loading.crimes import headings
+from ops.loading.files import headings
 
 
 def _words(heading: str) -> str:

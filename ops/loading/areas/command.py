@@ -9,8 +9,8 @@ from typer import Argument, Option, echo
 
 from ops.loading.areas import guessing, naming, outlines, reading
 from ops.loading.areas.columns import Column, clean
-from ops.loading.crimes.decoding import Encoding
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.decoding import Encoding
+from ops.loading.files.errors import FileError
 from ops.shared import maintenance
 from ops.shared.console import DryRun, print_summary, printable
 from ops.shared.errors import OperatorError

@@ -5,7 +5,8 @@ import shlex
 from enum import IntEnum
 
 from ops.loading.areas.columns import Column
-from ops.loading.crimes.formats import FileError, plain
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
 
 _OFFERED = 12
 _PERSONAL = re.compile(

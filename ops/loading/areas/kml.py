@@ -12,7 +12,7 @@ from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
 from ops.loading.areas import limits
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 
 # ArcGIS writes a shape's values only into an HTML table in its description.
 _TABLE_ROW = re.compile(r"<t[dh][^<>]*>([^<]+)</t[dh]>\s*<td[^<>]*>([^<]*)</td>", re.IGNORECASE)

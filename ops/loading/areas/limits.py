@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 
 _MOST_POINTS = 10_000_000
 

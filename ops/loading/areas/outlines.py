@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ops.loading.areas import limits
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 
 NO_POLYGON = "it is a point or a line"
 _MOST_POINTS = 1_000_000

@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import IO, Any, NamedTuple
 
 from ops.loading.areas import kml, limits
-from ops.loading.crimes import decoding, files, geojson, kinds, layers, sources, tables
-from ops.loading.crimes.formats import FileError, plain
+from ops.loading.files import contents, decoding, geojson, gis, kinds, sources, tables
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
 
 KINDS = "GeoJSON, TopoJSON, ArcGIS JSON, KML, a shapefile or a GeoPackage"
 NO_POLYGONS = "holds no polygons: wards and districts must be areas, not lines or points"
@@ -20,10 +21,10 @@ _MARKS = {
     KML: r"<(.*<)?(kml:)?kml[\s>]",
     _TOPOJSON: r'\{.*"(Topology"|arcs"\s*:)',
     _ARCGIS: r'\{.*"(esriGeometry|rings"\s*:\s*\[)',
-    layers.GEOJSON: r'\{.*"(Feature(Collection)?"|(features|coordinates)"\s*:)',
+    gis.GEOJSON: r'\{.*"(Feature(Collection)?"|(features|coordinates)"\s*:)',
 }
 # The prefix forces the driver, because GDAL's other JSON drivers may open further files.
-_DRIVERS = {layers.GEOJSON: "GeoJSON:", _TOPOJSON: "TopoJSON:", _ARCGIS: "ESRIJSON:"}
+_DRIVERS = {gis.GEOJSON: "GeoJSON:", _TOPOJSON: "TopoJSON:", _ARCGIS: "ESRIJSON:"}
 _SUFFIXES = [
     re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
     for suffixes in ("geojson|shp|gpkg|zip", "kml|kmz|topojson|json")
@@ -53,7 +54,7 @@ class Layer:
     name: str | None = None
 
 
-def find(path: Path, layer: str | None) -> layers.Source:
+def find(path: Path, layer: str | None) -> gis.Source:
     """Return the file to read, which may be one of several in a folder or an archive."""
     try:
         found, _ = sources.find([path], _SUFFIXES)
@@ -64,7 +65,7 @@ def find(path: Path, layer: str | None) -> layers.Source:
     return choose(path, found, layer)
 
 
-def choose(path: Path, found: list[layers.Source], layer: str | None) -> layers.Source:
+def choose(path: Path, found: list[gis.Source], layer: str | None) -> gis.Source:
     """Return the only file that was found at `path`, or the one that is named like the layer."""
     named = [each for each in found if layer and plain(stem(each)) == plain(layer)]
     if len(named) > 1:
@@ -75,7 +76,7 @@ def choose(path: Path, found: list[layers.Source], layer: str | None) -> layers.
     return (named or found)[0]
 
 
-def stem(source: layers.Source) -> str:
+def stem(source: gis.Source) -> str:
     """Return a file's name without suffixes. The `doc.kml` of a KMZ gets the archive's name."""
     if source.name == "doc.kml" and not isinstance(source, Path):
         source = Path(str(source.root.filename))
@@ -83,40 +84,40 @@ def stem(source: layers.Source) -> str:
 
 
 def read(
-    source: layers.Source, layer: str | None, encoding: str | None, wanted: Wanted = _POLYGONS
+    source: gis.Source, layer: str | None, encoding: str | None, wanted: Wanted = _POLYGONS
 ) -> Layer:
     """Read a file, or the `layer` of one that has several. Raises FileError if it is unreadable."""
-    most = files.most_unpacked(files.size(source))
+    most = contents.most_unpacked(contents.size(source))
     try:
         if (kind := kind_of(source)) is None:
             raise FileError(f"is not {KINDS}: save it as one of these")
         with source.open("rb") as packed:
-            stream = files.unpacked(packed)
+            stream = contents.unpacked(packed)
             if kind == KML:
                 found = _read_kml(_xml(stream, most, encoding), layer)
             else:
                 if kind in _MARKS:
                     stream = io.BytesIO(_checked_json(_text(stream, most, encoding), kind).encode())
-                with layers.opened(source, stream, kind, most, None, needs=(".dbf",)) as copy:
+                with gis.opened(source, stream, kind, most, None, needs=(".dbf",)) as copy:
                     found = _read_with_gdal(copy, kind, layer, encoding, wanted)
-    except files.BROKEN as error:
+    except contents.BROKEN as error:
         raise FileError(f"is cut off or damaged: {error}. Download it again") from error
     if len(found.shapes) > wanted.most:
         raise FileError(f"has more than {wanted.most:,} shapes: import a part of them")
     return found
 
 
-def kind_of(source: layers.Source) -> str | None:
+def kind_of(source: gis.Source) -> str | None:
     """Return the usual suffix of the file's format, or None if it is none of `KINDS`."""
     with source.open("rb") as stream:
-        head = files.unpacked(stream).read(kinds.HEAD)
+        head = contents.unpacked(stream).read(kinds.HEAD)
     text = decoding.letters(head).lstrip()
     marked = (kind for kind, mark in _MARKS.items() if re.match(mark, text, re.DOTALL))
-    return layers.kind_of(head) or next(marked, None)
+    return gis.kind_of(head) or next(marked, None)
 
 
 def _text(stream: IO[bytes], most: int, encoding: str | None) -> str:
-    layers.copy_as_utf8(stream, whole := io.BytesIO(), most, encoding)
+    gis.copy_as_utf8(stream, whole := io.BytesIO(), most, encoding)
     return whole.getvalue().decode("utf-8-sig")
 
 
@@ -124,7 +125,7 @@ def _xml(stream: IO[bytes], most: int, encoding: str | None) -> str | bytes:
     """Return XML as bytes, whose parser reads their declared encoding, unless one is given."""
     if encoding:
         return _text(stream, most, encoding)
-    layers.copy_at_most(stream, whole := io.BytesIO(), most)
+    gis.copy_at_most(stream, whole := io.BytesIO(), most)
     return whole.getvalue()
 
 
@@ -133,7 +134,7 @@ def _checked_json(text: str, kind: str) -> str:
     geojson.check_depth(text)
     if kind == _TOPOJSON:
         limits.check_topology(text)
-    return geojson.corrected(text) if kind == layers.GEOJSON else text
+    return geojson.corrected(text) if kind == gis.GEOJSON else text
 
 
 def _read_kml(xml: str | bytes, folder: str | None) -> Layer:
@@ -157,16 +158,16 @@ def _read_with_gdal(
     import shapely
 
     dataset = _DRIVERS.get(kind, "") + str(path)
-    is_undecoded = layers.is_decoded_by_us(path, encoding)
+    is_undecoded = gis.is_decoded_by_us(path, encoding)
     with warnings.catch_warnings(action="ignore"):
-        if kind == layers.SHAPEFILE and not path.with_suffix(".shx").exists():
+        if kind == gis.SHAPEFILE and not path.with_suffix(".shx").exists():
             _rebuild_index(path)
-        name = _layer_of(dataset, layer, wanted) if kind in (layers.GEOPACKAGE, _TOPOJSON) else None
+        name = _layer_of(dataset, layer, wanted) if kind in (gis.GEOPACKAGE, _TOPOJSON) else None
         # Unlike the Arrow reader, this one turns arcs into lines, which Shapely needs.
         about, _, drawn, values = pyogrio.raw.read(
             dataset,
             layer=name,
-            encoding=layers.BYTES if is_undecoded else None,
+            encoding=gis.BYTES if is_undecoded else None,
             force_2d=True,
             max_features=wanted.most + 1,
             datetime_as_string=True,
@@ -178,12 +179,12 @@ def _read_with_gdal(
     if len(values) > tables.MOST_COLUMNS:
         raise FileError(tables.TOO_WIDE)
     columns = [
-        [heading, *map(layers.as_text, column.tolist())]
+        [heading, *map(gis.as_text, column.tolist())]
         for heading, column in zip(about["fields"], values, strict=True)
     ]
     if is_undecoded:
         rows = enumerate(zip(*columns, strict=True))
-        decoded = [layers.decoded(fields, encoding, number) for number, fields in rows]
+        decoded = [gis.decoded(fields, encoding, number) for number, fields in rows]
         columns = [list(column) for column in zip(*decoded, strict=True)]
     by_heading = {heading: texts for heading, *texts in columns}
     return Layer(in_degrees(shapes, about["crs"]), by_heading, name)
@@ -204,7 +205,7 @@ def in_degrees(shapes: Any, system: str | None) -> Any:
     import numpy as np
     import shapely
 
-    if (transformer := layers.transformer_to_degrees(system)) is None:
+    if (transformer := gis.transformer_to_degrees(system)) is None:
         return shapes
 
     def convert(points: Any) -> Any:
@@ -215,9 +216,7 @@ def in_degrees(shapes: Any, system: str | None) -> Any:
 
 
 def _layer_of(dataset: str, layer: str | None, wanted: Wanted) -> str:
-    found = (
-        next(filter(None, (layers.layers_of(dataset, each) for each in wanted.types)), None) or []
-    )
+    found = next(filter(None, (gis.layers_of(dataset, each) for each in wanted.types)), None) or []
     named = [each for each in found if layer and plain(each) == plain(layer)]
     if not found:
         raise FileError(wanted.if_none)

@@ -12,14 +12,15 @@ from typer import Argument, Option, echo
 from common.settings import settings
 from ops.database.partitions.regions import fill_after_import
 from ops.database.risk import proof, refresh_risk
-from ops.loading.crimes import sources as crime_sources
-from ops.loading.crimes.decoding import Encoding
-from ops.loading.crimes.formats import FileError, FormatName, wanted
-from ops.loading.crimes.layers import Source
+from ops.loading.crimes.formats import FormatName, wanted
 from ops.loading.crimes.loading import Intent, Request, load
 from ops.loading.crimes.report import print_import
-from ops.loading.crimes.sources import Unreadable
 from ops.loading.crimes.summary import Summary
+from ops.loading.files import sources as crime_sources
+from ops.loading.files.decoding import Encoding
+from ops.loading.files.errors import FileError
+from ops.loading.files.gis import Source
+from ops.loading.files.sources import Unreadable
 from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 

@@ -7,12 +7,12 @@ This module only locates the columns. Their values are parsed in SQL.
 
 import difflib
 import re
-import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from functools import lru_cache
 
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
 from ops.shared.errors import OperatorError
 
 LON_LAT = 4326
@@ -26,10 +26,6 @@ FOR_ALL = "all:"
 """`category=all:homicide` in `--map` gives every row that kind of crime."""
 ONE_KIND_HINT = f"to give one kind to all rows, write category={FOR_ALL}KIND"
 _MAP = "id=...,time=...,lon=...,lat=...,category=..."
-
-
-class FileError(OperatorError):
-    """One crime file cannot be read. The command's other files can still be imported."""
 
 
 class UnknownFormatError(FileError):
@@ -52,21 +48,6 @@ class FormatName(StrEnum):
     POLICE_UK = "police-uk"
     DC_MPD = "dc-mpd"
     MAPPED = "mapped"
-
-
-@lru_cache(maxsize=4096)
-def plain(name: str) -> str:
-    """Normalise a column name for comparison, because editors and database exports alter names.
-
-    Letter case, quotes, brackets and invisible characters are ignored, and underscores count as
-    spaces.
-    """
-    seen = "".join(
-        " " if letter in "_\"'[]" else letter
-        for letter in unicodedata.normalize("NFKC", name)
-        if unicodedata.category(letter) != "Cf"
-    )
-    return " ".join(seen.split()).casefold()
 
 
 @dataclass(frozen=True)

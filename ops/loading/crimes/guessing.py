@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 import psycopg
 
-from ops.loading.crimes import headings, positions
+from ops.loading.crimes import positions
 from ops.loading.crimes.categories import (
     FLAG,
     WEAPONS,
@@ -22,15 +22,10 @@ from ops.loading.crimes.categories import (
     recognised,
     rivals,
 )
-from ops.loading.crimes.formats import (
-    FOR_ALL,
-    LON_LAT,
-    ONE_KIND_HINT,
-    ROLES,
-    FileError,
-    UnknownFormatError,
-)
+from ops.loading.crimes.formats import FOR_ALL, LON_LAT, ONE_KIND_HINT, ROLES, UnknownFormatError
 from ops.loading.crimes.samples import Column, Value, describe
+from ops.loading.files import headings
+from ops.loading.files.errors import FileError
 
 _WHOLE_DATE = re.compile(r"\d+\D\d+\D\d")
 _NOT_THE_START, _REPORTED, _NEUTRAL, _INCIDENT, _OCCURRED = range(5)

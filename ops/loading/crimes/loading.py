@@ -18,15 +18,12 @@ from psycopg.types.json import Json, Jsonb
 from common.system import edited_files
 from ops.database import risk
 from ops.loading import needs
-from ops.loading.crimes import files as crime_files
-from ops.loading.crimes import geojson, readings, staging
-from ops.loading.crimes.formats import (
-    FileError,
-    FormatName,
-    wanted,
-)
-from ops.loading.crimes.layers import Source
+from ops.loading.crimes import readings, staging
+from ops.loading.crimes.formats import FormatName, wanted
 from ops.loading.crimes.summary import Summary
+from ops.loading.files import contents, geojson
+from ops.loading.files.errors import FileError
+from ops.loading.files.gis import Source
 from ops.loading.importing import importing, in_background
 from ops.shared import database_errors, priority
 from ops.shared.errors import OperatorError
@@ -188,7 +185,7 @@ def _import(
     try:
         with bar("Waiting for other imports"):
             city_id = _value(connection, "select core.begin_crime_import(%s)", [request.city])
-        digest = crime_files.digest(path)
+        digest = contents.digest(path)
         source = request.source or readings.source_of(connection, city_id, digest)
         known = readings.recall(connection, city_id, source)
         earlier = known if request.inherits else []
@@ -197,7 +194,7 @@ def _import(
         formats = wanted(request.format_name, reading.mapping, reading.source)
         _check_kind(connection, formats[0].kind)
         header, chosen = staging.stage(connection, path, formats, encoding)
-        if crime_files.digest(path) != digest:
+        if contents.digest(path) != digest:
             raise FileError(
                 f"{path.name} changed while it was read, and nothing was loaded: "
                 "import it once it is complete"

@@ -12,9 +12,10 @@ from statistics import median
 
 import psycopg
 
-from ops.loading.crimes import headings
-from ops.loading.crimes.formats import LON_LAT, FileError
+from ops.loading.crimes.formats import LON_LAT
 from ops.loading.crimes.samples import Column, Value
+from ops.loading.files import headings
+from ops.loading.files.errors import FileError
 
 Point = tuple[float, float]
 _WEB_MERCATOR = 3857

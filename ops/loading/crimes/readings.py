@@ -10,10 +10,12 @@ import psycopg
 from psycopg.rows import class_row
 from psycopg.types.json import Jsonb
 
-from ops.loading.crimes import files as crime_files
 from ops.loading.crimes import guessing
-from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, choose, mapped, plain
-from ops.loading.crimes.layers import Source
+from ops.loading.crimes.formats import Format, UnknownFormatError, choose, mapped
+from ops.loading.files import contents
+from ops.loading.files.errors import FileError
+from ops.loading.files.gis import Source
+from ops.loading.files.headings import plain
 
 _COMMON_NAMES = {"id", "x", "y", "lon", "lng", "long", "longitude", "lat", "latitude"}
 _REMEMBER = """
@@ -86,7 +88,7 @@ def remembered_encoding(
     A publisher may change to UTF-8, which the old encoding would garble without an error.
     """
     named = dict.fromkeys(one.encoding for one in earlier if one.encoding)
-    if not named or not crime_files.needs_encoding(path):
+    if not named or not contents.needs_encoding(path):
         return None
     if source is not None and len(named) == 1:
         return next(iter(named))
@@ -198,7 +200,7 @@ def _top(path: Source, formats: Sequence[Format], encoding: str | None) -> _Tabl
     try:
         with (
             path.open("rb") as stream,
-            closing(crime_files.rows(path, stream, formats, encoding)) as rows,
+            closing(contents.rows(path, stream, formats, encoding)) as rows,
         ):
             _, header = next(rows)
     except UnknownFormatError as unknown:

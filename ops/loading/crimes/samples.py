@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import psycopg
 
-from ops.loading.crimes import headings
+from ops.loading.files import headings
 
 
 class Value(NamedTuple):

@@ -6,11 +6,11 @@ from functools import partial
 
 import psycopg
 
-from ops.loading.crimes import files as crime_files
-from ops.loading.crimes import headings
 from ops.loading.crimes.categories import FLAG, is_set, named_as_kinds
-from ops.loading.crimes.formats import FileError, Format, choose
-from ops.loading.crimes.layers import Source
+from ops.loading.crimes.formats import Format, choose
+from ops.loading.files import contents, headings
+from ops.loading.files.errors import FileError
+from ops.loading.files.gis import Source
 from ops.loading.importing import importing
 from ops.shared import maintenance
 from ops.shared.errors import OperatorError
@@ -25,10 +25,10 @@ def stage(
     """Copy the file's rows into core.crime_staging, and return its header and format."""
     with (
         path.open("rb") as stream,
-        closing(crime_files.rows(path, stream, formats, encoding)) as rows,
+        closing(contents.rows(path, stream, formats, encoding)) as rows,
         progress() as bars,
     ):
-        reading = bars.add_task("Reading bytes", total=crime_files.size(path))
+        reading = bars.add_task("Reading bytes", total=contents.size(path))
         _, header = next(rows)
         chosen = choose(formats, header)
         added = [] if chosen.kind is None else [chosen.kind]

@@ -4,9 +4,9 @@ import tomllib
 from dataclasses import dataclass
 from importlib.resources import files
 
-from ops.loading.crimes.headings import words
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.refresh import Feed
+from ops.loading.files.headings import words
 
 UNVERIFIED = "The catalogue's entries are unverified: `saferoute feeds check` tests them."
 

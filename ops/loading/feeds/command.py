@@ -10,12 +10,12 @@ from typer import Argument, Option
 
 from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.crimes import formats, readings
-from ops.loading.crimes.decoding import Encoding
 from ops.loading.crimes.formats import FormatName
-from ops.loading.crimes.headings import words
 from ops.loading.feeds import catalogue, sources, web
 from ops.loading.feeds import refresh as feeds
 from ops.loading.feeds.refresh import Feed
+from ops.loading.files.decoding import Encoding
+from ops.loading.files.headings import words
 from ops.shared import maintenance
 from ops.shared.console import AsJson, Yes, confirm, printable, show
 from ops.shared.errors import OperatorError

@@ -16,9 +16,7 @@ from typer import echo
 
 from ops.loading import needs
 from ops.loading.crimes import command as crimes
-from ops.loading.crimes import files as crime_files
-from ops.loading.crimes.formats import ONE_KIND_HINT, FileError
-from ops.loading.crimes.kinds import WEB_PAGE_HINT
+from ops.loading.crimes.formats import ONE_KIND_HINT
 from ops.loading.crimes.loading import Intent, Request
 from ops.loading.crimes.summary import Summary
 from ops.loading.feeds import maps, months, sources
@@ -26,6 +24,9 @@ from ops.loading.feeds.changes import import_changes
 from ops.loading.feeds.copies import Copy
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.web import FeedError, Web, downloads
+from ops.loading.files import contents
+from ops.loading.files.errors import FileError
+from ops.loading.files.kinds import WEB_PAGE_HINT
 from ops.loading.streets import command as streets
 from ops.shared import maintenance
 from ops.shared.errors import OperatorError
@@ -162,7 +163,7 @@ def _crimes(
     _check(connection, feed, size, "rows" if offer.tables else "bytes", "feeds add", has_restarted)
     if offer.tables and rows is None:
         _check_needs(connection, feed, size, feed.size or 0)
-    digests = [crime_files.digest(file) for file in files]
+    digests = [contents.digest(file) for file in files]
     digest = hashlib.sha256("".join(digests).encode()).hexdigest()
     version = expiring if copy.has_reused else offer.version
     fresh = replace(feed, version=version, digest=digest, size=size)

@@ -5,8 +5,8 @@ from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from enum import StrEnum
 
-from ops.loading.crimes import headings
-from ops.loading.crimes.formats import FileError
+from ops.loading.files import headings
+from ops.loading.files.errors import FileError
 from ops.loading.layers.reading import named_column
 
 

@@ -7,8 +7,9 @@ from typing import Any, NamedTuple
 
 from ops.loading.areas import reading
 from ops.loading.areas.reading import Layer
-from ops.loading.crimes import files, headings, layers, sources, tables, text
-from ops.loading.crimes.formats import FileError, plain
+from ops.loading.files import contents, gis, headings, sources, tables, text
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
 
 KINDS = "GeoJSON, CSV, a shapefile or a GeoPackage"
 _ANY_SHAPES = reading.Wanted(("",), 1_000_000, "shapes", "holds no shapes")
@@ -27,7 +28,7 @@ class Positions(NamedTuple):
     srid: int | None = None
 
 
-def find(path: Path, layer: str | None) -> layers.Source:
+def find(path: Path, layer: str | None) -> gis.Source:
     """Return the file to read, which may be one of several in a folder or an archive."""
     try:
         found, _ = sources.find([path], _SUFFIXES)
@@ -37,7 +38,7 @@ def find(path: Path, layer: str | None) -> layers.Source:
 
 
 def read(
-    source: layers.Source, layer: str | None, encoding: str | None, positions: Positions
+    source: gis.Source, layer: str | None, encoding: str | None, positions: Positions
 ) -> Layer:
     """Read a file, with its shapes in degrees if their system is known. Raises FileError."""
     import shapely
@@ -51,7 +52,7 @@ def read(
         else:
             columns = _columns(source, encoding)
             found = Layer(_shapes(columns, positions), columns)
-    except files.BROKEN as error:
+    except contents.BROKEN as error:
         raise FileError(f"is cut off or damaged: {error}. Download it again") from error
     # A file that states its system is in degrees by now.
     if positions.srid and (abs(shapely.get_coordinates(found.shapes)) > 360).any():
@@ -67,11 +68,11 @@ def named_column(columns: dict[str, list[str]], heading: str) -> str:
     raise FileError(f"has no column {heading}. It has {', '.join(columns)[:300] or 'none'}")
 
 
-def _columns(source: layers.Source, encoding: str | None) -> dict[str, list[str]]:
+def _columns(source: gis.Source, encoding: str | None) -> dict[str, list[str]]:
     """Read a CSV file whose first filled row is its header."""
-    most = files.most_unpacked(files.size(source))
+    most = contents.most_unpacked(contents.size(source))
     with source.open("rb") as packed:
-        stream = files.unpacked(packed)
+        stream = contents.unpacked(packed)
         with closing(row for row in text.rows(stream, (), most, encoding) if any(row[1])) as filled:
             rows = list(filled)
     if not rows:

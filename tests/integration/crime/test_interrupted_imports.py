@@ -7,8 +7,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.loading.crimes import files as crime_files
 from ops.loading.crimes import loading as crime_import
+from ops.loading.files import contents
 from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, start_saferoute
 from tests.support.postgres import conninfo
@@ -67,7 +67,7 @@ def test_a_killed_import_ends_on_the_server_too(
 def test_a_file_that_changes_while_it_is_read_is_refused(
     city: psycopg.Connection, path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    rows = crime_files.rows
+    rows = contents.rows
 
     def growing(*arguments: object) -> Iterator[object]:
         found = rows(*arguments)
@@ -76,7 +76,7 @@ def test_a_file_that_changes_while_it_is_read_is_refused(
             stream.write("99,1931-04-01,-77.05,38.85,robbery\n")
         yield from found
 
-    monkeypatch.setattr(crime_files, "rows", growing)
+    monkeypatch.setattr(contents, "rows", growing)
     with pytest.raises(OperatorError, match=r"^crimes.csv changed while it was read, and nothing"):
         crime_import.load(conninfo(city), path, REQUEST)
     assert count(city) == 0

@@ -18,7 +18,7 @@ import shapely
 
 from common.system.paths import REPOSITORY
 from ops.loading.areas import reading
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.shared import shared
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from ops.loading.crimes.files import rows
 from ops.loading.crimes.formats import FormatName, wanted
+from ops.loading.files.contents import rows
 from ops.shared.errors import OperatorError
 
 FORMATS = wanted(

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from ops.loading.crimes import files as crime_files
 from ops.loading.crimes.formats import FormatName, wanted
-from ops.loading.crimes.sources import find
+from ops.loading.files import contents
+from ops.loading.files.sources import find
 from ops.shared.errors import OperatorError
 
 STREET = (
@@ -30,12 +30,12 @@ def pack(path: Path, files: dict[str, str], method: int = zipfile.ZIP_DEFLATED) 
     return path
 
 
-def months(sources: list[crime_files.Source]) -> list[str]:
+def months(sources: list[contents.Source]) -> list[str]:
     """Return the month in each file's only row."""
     found = []
     for path in sources:
         with path.open("rb") as stream:
-            rows = list(crime_files.rows(path, stream, wanted(FormatName.AUTO, None, None)))
+            rows = list(contents.rows(path, stream, wanted(FormatName.AUTO, None, None)))
         assert len(rows) == 2
         found.append(rows[1][1][1])
     return found
@@ -62,8 +62,8 @@ def test_a_zip_member_has_the_digest_of_the_extracted_file(tmp_path: Path) -> No
     plain.write_text(text)
     (member,), _ = find([pack(tmp_path / "crimes.zip", {"crimes.csv": text})])
     assert member.name == plain.name
-    assert crime_files.digest(member) == crime_files.digest(plain)
-    assert crime_files.size(member) == crime_files.size(plain)
+    assert contents.digest(member) == contents.digest(plain)
+    assert contents.size(member) == contents.size(plain)
 
 
 def test_files_are_sorted_in_natural_order(tmp_path: Path) -> None:
@@ -111,4 +111,4 @@ def test_a_member_that_unpacks_to_more_than_it_says_is_refused(tmp_path: Path) -
         archive.getinfo("crimes.csv").file_size = 100
     [member], _ = find([path])
     with pytest.raises(OperatorError, match=r"crimes\.csv is cut off or damaged"):
-        crime_files.digest(member)
+        contents.digest(member)

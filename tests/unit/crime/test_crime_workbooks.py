@@ -8,8 +8,8 @@ import pytest
 from openpyxl import Workbook
 from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
-from ops.loading.crimes.files import rows
 from ops.loading.crimes.formats import FormatName, wanted
+from ops.loading.files.contents import rows
 from ops.shared.errors import OperatorError
 
 MAP = "id=Incident,time=Date,time_of_day=Time,lon=Longitude,lat=Latitude,category=Offence"

@@ -11,8 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from ops.loading.crimes import files, sources
-from ops.loading.crimes.formats import FileError, FormatName, wanted
+from ops.loading.crimes.formats import FormatName, wanted
+from ops.loading.files import contents, sources
+from ops.loading.files.errors import FileError
 
 FORMATS = wanted(FormatName.AUTO, "time=time,lon=lon,lat=lat,category=kind", "test")
 TABLE = b"time,lon,lat,kind\n" + b"2024-05-01 21:00,7.4,43.7,Robbery\n" * 5
@@ -37,9 +38,9 @@ def refusal(path: Path) -> FileError | None:
     [found], _ = sources.survey([path])
     try:
         source = sources.readable(found)
-        files.digest(source)
+        contents.digest(source)
         with source.open("rb") as stream:
-            list(files.rows(source, stream, FORMATS))
+            list(contents.rows(source, stream, FORMATS))
     except FileError as error:
         return error
     return None

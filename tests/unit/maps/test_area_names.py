@@ -5,7 +5,7 @@ import pytest
 from ops.loading.areas.columns import Column
 from ops.loading.areas.guessing import given_column, guess_column
 from ops.loading.areas.naming import name_areas
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 
 WARDS, TWINS = "Abbey,Bridge,Castle,Dock", "Abbey,Bridge,Castle,Abbey"
 PEOPLE, NUMBERS, CODES = "Al Roe,Bo Doe,Cy Poe,Di Loe", "1,2,3,4", "X01,X02,X03,X04"

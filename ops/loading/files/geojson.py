@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from common.json_depth import DEPTH_LIMIT, is_too_deep
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 
 _MARKS = re.compile(rb'"(?:(type)"\s*:\s*"Feature"|(geometry)"\s*:\s*[{n])')
 _QUOTED_POSITION = re.compile(rb'"coordinates"\s*:\s*\[[\s\d\[,.+-]*"[^\]{}]{0,200}\]')

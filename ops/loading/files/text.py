@@ -9,10 +9,10 @@ from functools import partial
 from itertools import chain, islice
 from typing import IO
 
-from ops.loading.crimes import decoding
-from ops.loading.crimes import kinds as crime_kinds
-from ops.loading.crimes.formats import FileError, Format
-from ops.loading.crimes.tables import SAMPLE_ROWS, Row, find_header
+from ops.loading.crimes.formats import Format
+from ops.loading.files import decoding, kinds
+from ops.loading.files.errors import FileError
+from ops.loading.files.tables import SAMPLE_ROWS, Row, find_header
 
 _SEPARATORS = ",;\t|"
 # Matches a first line such as `sep=;`, which tells Excel the separator.
@@ -30,16 +30,16 @@ def rows(
 
     Raises FileError if the file is not CSV in this encoding, is truncated, or exceeds `most` bytes.
     """
-    head = stream.read(crime_kinds.HEAD)
+    head = stream.read(kinds.HEAD)
     stream.seek(0)
-    if kind := crime_kinds.of_bytes(head):
+    if kind := kinds.of_bytes(head):
         raise FileError(kind)
     with closing(decoding.lines(stream, encoding)) as decoded:
         lines = _checked(decoded, stream, most)
         sample = list(islice(lines, SAMPLE_ROWS))
         separator = _separator(sample, formats)
         if separator is None:
-            if kind := crime_kinds.of_text("".join(sample[:20])):
+            if kind := kinds.of_text("".join(sample[:20])):
                 raise FileError(kind)
             separator = _likely_separator(sample)
         is_spaced = f'{separator} "' in "".join(sample)

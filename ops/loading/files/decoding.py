@@ -8,7 +8,7 @@ from typing import IO, Annotated, cast
 
 from typer import Option
 
-from ops.loading.crimes.formats import FileError
+from ops.loading.files.errors import FileError
 from ops.shared.errors import OperatorError
 
 LONGEST_LINE = 1_000_000

@@ -14,13 +14,12 @@ from itertools import chain, islice, takewhile
 from pathlib import Path
 from typing import IO, BinaryIO, cast
 
-from ops.loading.crimes import decoding, kinds, layers
-from ops.loading.crimes import text as crime_text
-from ops.loading.crimes import workbooks as crime_workbooks
-from ops.loading.crimes.formats import FileError, Format, choose
-from ops.loading.crimes.tables import SAMPLE_ROWS, Row, find_header, table
+from ops.loading.crimes.formats import Format, choose
+from ops.loading.files import decoding, gis, kinds, text, workbooks
+from ops.loading.files.errors import FileError
+from ops.loading.files.tables import SAMPLE_ROWS, Row, find_header, table
 
-Source = layers.Source
+Source = gis.Source
 
 _PACKED = ((b"\x1f\x8b", gzip.open), (b"BZh", bz2.open), (b"\xfd7zXZ\0", lzma.open))
 BROKEN = (
@@ -63,7 +62,7 @@ def digest(path: Source) -> str:
     """Return the SHA-256 of the file. For a shapefile, it covers the companion files too."""
     found = hashlib.sha256()
     with naming_damage(path.name):
-        for part in (path, *(other for _, other in sorted(layers.companions(path).items()))):
+        for part in (path, *(other for _, other in sorted(gis.companions(path).items()))):
             with part.open("rb") as stream:
                 while block := stream.read(1 << 20):
                     found.update(block)
@@ -85,21 +84,21 @@ def rows(
     most = most_unpacked(size(path))
     with naming_damage(path.name), _naming_errors(path.name):
         plain = unpacked(stream)
-        kind = layers.kind_of(plain.read(kinds.HEAD))
+        kind = gis.kind_of(plain.read(kinds.HEAD))
         plain.seek(0)
         if kind:
-            with closing(layers.rows(path, plain, kind, most, encoding)) as features:
+            with closing(gis.rows(path, plain, kind, most, encoding)) as features:
                 yield from table(features, formats)
-        elif crime_workbooks.is_workbook(plain, most):
+        elif workbooks.is_workbook(plain, most):
             found = table(_sheet(plain, formats), formats)
             line, header = next(found)
             yield line, header
             time = choose(formats, header).positions(header)["time"] - 1
             # Cells cannot shift as fields do, so one beyond the header does not spoil its row.
             cut = ((line, fields[: len(header)]) for line, fields in found)
-            yield from crime_workbooks.without_half_dates(cut, time)
+            yield from workbooks.without_half_dates(cut, time)
         else:
-            yield from table(crime_text.rows(plain, formats, most, encoding), formats)
+            yield from table(text.rows(plain, formats, most, encoding), formats)
 
 
 def needs_encoding(path: Source) -> bool:
@@ -107,12 +106,12 @@ def needs_encoding(path: Source) -> bool:
     most = most_unpacked(size(path))
     with naming_damage(path.name), path.open("rb") as stream:
         plain = unpacked(stream)
-        kind = layers.kind_of(plain.read(kinds.HEAD))
+        kind = gis.kind_of(plain.read(kinds.HEAD))
         plain.seek(0)
         try:
-            if kind in (layers.SHAPEFILE, layers.GEOPACKAGE):
-                deque(layers.rows(path, plain, kind, most, None), maxlen=0)
-            elif not crime_workbooks.is_workbook(plain, most):
+            if kind in (gis.SHAPEFILE, gis.GEOPACKAGE):
+                deque(gis.rows(path, plain, kind, most, None), maxlen=0)
+            elif not workbooks.is_workbook(plain, most):
                 with closing(decoding.lines(plain, None)) as lines:
                     deque(takewhile(lambda _: plain.tell() <= most, lines), maxlen=0)
         except FileError:
@@ -148,7 +147,7 @@ def _sheet(stream: IO[bytes], formats: Sequence[Format]) -> Iterator[Row]:
     fullest: Iterator[Row] = iter(())
     most_cells = 0
     found = {}
-    for name, sheet in crime_workbooks.sheets(stream):
+    for name, sheet in workbooks.sheets(stream):
         top = list(islice(sheet, SAMPLE_ROWS))
         if (cells := sum(bool(cell) for _, row in top for cell in row)) > most_cells:
             fullest, most_cells = chain(top, sheet), cells

@@ -12,9 +12,10 @@ from functools import partial
 from pathlib import Path
 from typing import IO, Any, cast
 
-from ops.loading.crimes import decoding, geojson
-from ops.loading.crimes.formats import FileError, plain
-from ops.loading.crimes.tables import MOST_COLUMNS, TOO_WIDE, Row
+from ops.loading.files import decoding, geojson
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
+from ops.loading.files.tables import MOST_COLUMNS, TOO_WIDE, Row
 from ops.shared import optional
 
 Source = Path | zipfile.Path

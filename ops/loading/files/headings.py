@@ -2,6 +2,22 @@
 
 import re
 import unicodedata
+from functools import lru_cache
+
+
+@lru_cache(maxsize=4096)
+def plain(name: str) -> str:
+    """Normalise a column name for comparison, because editors and database exports alter names.
+
+    Letter case, quotes, brackets and invisible characters are ignored, and underscores count as
+    spaces.
+    """
+    seen = "".join(
+        " " if letter in "_\"'[]" else letter
+        for letter in unicodedata.normalize("NFKC", name)
+        if unicodedata.category(letter) != "Cf"
+    )
+    return " ".join(seen.split()).casefold()
 
 
 def words(name: str) -> str:

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import cast
 
 from common.system import listings
-from ops.loading.crimes import workbooks as crime_workbooks
-from ops.loading.crimes.files import most_unpacked, naming_damage
-from ops.loading.crimes.formats import FileError
-from ops.loading.crimes.layers import Source, companions
+from ops.loading.files import workbooks
+from ops.loading.files.contents import most_unpacked, naming_damage
+from ops.loading.files.errors import FileError
+from ops.loading.files.gis import Source, companions
 
 _TABLES = re.compile(
     r"\.(csv|tsv|tab|xls[xmb]?|ods|geojson|shp|gpkg|zip)(\.(gz|bz2|xz))?$", re.IGNORECASE
@@ -102,9 +102,9 @@ def _members(path: Path, suffixes: Suffixes) -> Iterator[Source | Unreadable]:
 
 def _is_archive(path: Path) -> bool:
     with path.open("rb") as stream:
-        is_packed = stream.read(4).startswith(crime_workbooks.ZIP)
+        is_packed = stream.read(4).startswith(workbooks.ZIP)
         stream.seek(0)
-        return is_packed and not crime_workbooks.is_workbook(stream, sys.maxsize)
+        return is_packed and not workbooks.is_workbook(stream, sys.maxsize)
 
 
 def _crime_file_names(names: Iterable[str], holder: str, suffixes: Suffixes) -> list[str]:

@@ -18,8 +18,8 @@ from python_calamine import (
     SheetVisibleEnum,
 )
 
-from ops.loading.crimes.formats import FileError
-from ops.loading.crimes.tables import SAMPLE_ROWS, Row
+from ops.loading.files.errors import FileError
+from ops.loading.files.tables import SAMPLE_ROWS, Row
 
 # The first bytes of a ZIP archive with members, and of an empty ZIP archive.
 ZIP = (b"PK\x03\x04", b"PK\x05\x06")

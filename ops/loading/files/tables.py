@@ -4,7 +4,9 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 
-from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, choose, plain
+from ops.loading.crimes.formats import Format, UnknownFormatError, choose
+from ops.loading.files.errors import FileError
+from ops.loading.files.headings import plain
 
 Row = tuple[int, list[str]]
 """A row as (line number, fields). A row that spans several lines has the number of its last line.
