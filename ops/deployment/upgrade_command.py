@@ -62,7 +62,7 @@ def upgrade(
 
 
 def _check(kind: Kind | None, *, needs_backup: bool) -> None:
-    """Raise OperatorError if the upgrade cannot begin on this machine."""
+    """Raise OperatorError if the upgrade cannot begin here, or else print its notices."""
     settings_file.refuse_faults(environment_file())
     if kind is Kind.SERVER and service.runs_other_code():
         raise OperatorError(
@@ -82,6 +82,8 @@ def _check(kind: Kind | None, *, needs_backup: bool) -> None:
             "The database is not ready for this version. First run `saferoute upgrade` on the "
             "machine whose settings have SAFEROUTE_ADMIN_PASSWORD."
         )
+    for notice in state.notices:
+        typer.secho(notice, fg="yellow")
 
 
 def _schema_state() -> schema.State:

@@ -41,6 +41,15 @@ def test_a_dry_run_lists_the_steps_of_the_real_run(new_checkout: Checkout) -> No
     assert new_checkout.migrate() == []
 
 
+def test_a_notice_is_printed_before_anything_is_applied(new_checkout: Checkout) -> None:
+    new_checkout.add("paint", "alter table core.cities add colour text;")
+    new_checkout.add("dry", "-- notice: The paint\n-- notice: is wet.\nselect 1;", "data slow")
+    assert "The paint is wet." in new_checkout.run("--dry-run").stderr
+    said = new_checkout.run().stderr
+    assert said.index("The paint is wet.") < said.index("0003_paint")
+    assert "wet" not in new_checkout.run().stderr
+
+
 def test_a_core_schema_that_saferoute_did_not_create_is_refused(new_checkout: Checkout) -> None:
     new_checkout.query("drop table core.migrations")
     assert "a schema core that no release of Safe Route created" in new_checkout.refused()

@@ -135,7 +135,7 @@ def apply(
     found = migrations.known()
     with _progress.status("Schema") as shown:
         for done in upgrade.bring_up_to_date(
-            conninfo, found, phase, retry_policy, shown.update, _warn
+            conninfo, found, phase, retry_policy, shown.update, on_wait=_warn, on_notice=_warn
         ):
             _progress.print(f"[green]✓[/] {done.name} [dim]{done.seconds:.1f} s[/]")
             for warning in done.warnings:
@@ -198,6 +198,8 @@ def _wanted(phase: str | None) -> list[str]:
     state = _state()
     if state.is_empty:
         return ["schema"]
+    for notice in state.notices:
+        _warn(notice)
     return [part for step in upgrade.due(state, phase) for part in step.parts]
 
 

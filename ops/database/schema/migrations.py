@@ -14,6 +14,8 @@ The files and `data` commit together, so that no caller meets a new function wit
 it reads. Calls wait while `data` runs. Work on whole maps, crimes or histories therefore belongs in
 `data slow` or `data no-transaction`. These run after that commit, so no alert, watch or link may
 need them.
+
+Lines that begin with `-- notice:` are printed for the operator before anything is applied.
 """
 
 import hashlib
@@ -39,6 +41,7 @@ _NAME = re.compile(r"(\d{4})_([a-z0-9]+(?:_[a-z0-9]+)*)")
 _HEADER = "-- migration: "
 _FLAGS = ("slow", "no-transaction", "superuser")
 _EARLIER = re.compile(r"^-- also applied as sha256:([0-9a-f]{64})$", re.MULTILINE)
+_NOTICE = re.compile(r"^-- notice: (.+)$", re.MULTILINE)
 _CONCURRENT_INDEX = re.compile(r"^create index concurrently (?:if not exists )?(\w+)", re.MULTILINE)
 _TRANSACTION_CONTROL = re.compile(
     r"(begin|start\s+transaction|commit|end|rollback|abort|savepoint|prepare\s+transaction)\b",
@@ -95,6 +98,11 @@ class Migration:
         file lists in `-- also applied as` comments.
         """
         return {self.checksum, *_EARLIER.findall(self.text)}
+
+    @property
+    def notice(self) -> str:
+        """What the operator must know before the migration runs. It is empty for most."""
+        return " ".join(_NOTICE.findall(self.text))
 
     @property
     def indexes(self) -> list[str]:

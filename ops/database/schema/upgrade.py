@@ -54,6 +54,11 @@ class State:
     files: Sequence[Source] = ()
     """All files of `sql/`, so that they need not be read again while calls wait for a lock."""
 
+    @property
+    def notices(self) -> list[str]:
+        """What the operator must know before the pending migrations run."""
+        return [] if self.is_empty else [each.notice for each in self.pending if each.notice]
+
 
 @dataclass(frozen=True)
 class Step:
@@ -81,11 +86,13 @@ def bring_up_to_date(
     retry_policy: RetryPolicy = DEFAULT_RETRY_POLICY,
     on_progress: OnProgress = lambda _: None,
     on_wait: OnProgress = lambda _: None,
+    on_notice: OnProgress = lambda _: None,
 ) -> Iterator[Done]:
     """Bring the database up to date, or apply only one `phase`. Yield each step as it finishes.
 
     `conninfo` connects as the admin, and `found` lists all migrations. `on_progress` receives
     progress messages, and `on_wait` a sentence about each session that is in the way for long.
+    `on_notice` receives the migrations' notices before anything is changed.
     """
     with _locked_session(conninfo, on_progress, on_wait) as (connection, blockers):
         state = state_of(connection, found)
@@ -103,6 +110,8 @@ def bring_up_to_date(
             yield Done("schema", time.monotonic() - begun)
             return
         older_programs.refuse(connection, state.pending)
+        for notice in state.notices:
+            on_notice(notice)
         if not _exists(connection, "core.installed_files"):
             installed.begin_notes(connection)
             state = state_of(connection, found)

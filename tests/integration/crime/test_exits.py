@@ -121,7 +121,7 @@ def telling(db: psycopg.Connection, questions: dict[str, str], name: str) -> set
 def test_every_exit_passes_through_the_one_function(shared_db: psycopg.Connection) -> None:
     catalogue = Catalogue(shared_db)
     assert not {name for name in catalogue.exits if name.startswith("core.crime_data")}
-    reached = catalogue.reached_from(catalogue.exits | set(COPIES.values()))
+    reached = catalogue.reached_from(catalogue.exits | {*COPIES.values(), "core.weigh_crimes"})
     readers = {name for name in reached if EXACT.search(catalogue.text[name])}
     assert {"core.shown_crimes", "core.incident_squares", "core.cell_figures"} <= readers
     unguarded = {name for name in readers if not COARSENS.search(catalogue.text[name])}
@@ -141,21 +141,6 @@ def test_no_answer_depends_on_the_exact_place_or_minute(town: psycopg.Connection
     assert telling(town, questions, "Assault") >= {*QUESTIONS, "analytics.crimes"}
     for name in ("Domestic violence", "Assault QX7"):
         assert telling(town, questions, name) == set()
-
-
-def test_risk_does_not_follow_the_shown_place(town: psycopg.Connection) -> None:
-    def densities(category_in_areas: str, step: int) -> list[float]:
-        with town.transaction(force_rollback=True):
-            rule = "insert into core.crime_precision values ('*', %s, 'area')"
-            town.execute(rule, [category_in_areas])
-            town.execute(ADD, {"name": "Domestic violence", "step": step})
-            town.execute("select core.refresh_risk()")
-            query = "select array_agg(all_density order by edge_id) from core.road_links"
-            return list(scalar(town, query))
-
-    on_the_street = densities("arson", 0)
-    assert densities("assault", 0) == pytest.approx(on_the_street)
-    assert densities("assault", 20) != pytest.approx(on_the_street, rel=0.01)
 
 
 def test_a_renamed_crime_leaves_no_count_at_its_exact_place(town: psycopg.Connection) -> None:

@@ -96,16 +96,7 @@ def test_a_city_from_before_the_tests_gets_one_at_the_next_refresh(db):
     assert [refresh(db)[0], refresh(db)[0], proof(db)[0]] == [1, 0, "predicts"]
 
 
-def test_the_risk_does_not_show_where_in_its_cell_a_coarsened_crime_was(db):
-    assaults(db, 300, at_corners)
-    exact = published(db)[0]
-    db.execute("insert into core.crime_precision values ('*', 'small assault', 'street')")
-    refresh(db)
-    coarsened = published(db)[0]
-    assert np.abs(coarsened - exact).max() > 0.01
-    db.execute("""
-        update core.crime_data
-        set geom = st_transform(st_snaptogrid(st_transform(geom, 32618), 25, 25, 50, 50), 4326)
-    """)
-    refresh(db)
-    np.testing.assert_allclose(published(db)[0], coarsened, atol=1e-6)
+def test_coarse_crimes_do_not_flatter_the_test_by_sharing_their_squares_middles(db):
+    db.execute("insert into core.crime_precision values ('*', 'small assault', 'area')")
+    assaults(db, 800, anywhere)
+    assert proof(db)[2] < 0.2

@@ -208,7 +208,10 @@ def test_a_dry_run_with_a_newer_map_reports_the_edges_it_would_replace(run, tmp_
 def test_an_operator_sets_the_precision_of_a_sources_positions(run, own_db):
     near = "select json_array_length(api.crimes_near(7.403, 43.703, 1000) -> 'features')"
     assert column(own_db, near) == [70]
-    run("crime-precision", "set", "hidden", "--source", "town")
+    said = run("crime-precision", "set", "hidden", "--source", "town")
+    assert said.index("add nothing to the risk") < said.index("All crimes of town are hidden")
+    assert column(own_db, "select tasks.has_new_crimes()") == [False], "the risk is rebuilt"
+    assert "only for `hidden`" in run("crime-precision", "set", "area", "--in-risk", code=2)
     assert column(own_db, near) == [30]
     assert "no category 'rob'" in run("crime-precision", "set", "area", "--category", "rob", code=2)
     assert "No crimes of twon" in run("crime-precision", "set", "area", "--source", "twon")

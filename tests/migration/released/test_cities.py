@@ -20,15 +20,14 @@ limit 1
 """
 
 
-@only("a8386df.dump")
-def test_analysts_see_the_same_risk(upgrade: Upgrade, migrated: psycopg.Connection) -> None:
-    query = """
-        select row(id, city_id, risk_by_day, risk_in_the_evening, risk_at_night)::text
-        from analytics.risk_by_street inner join core.cities on name = city
-    """
-    _, stored = upgrade.before["core.street_risks"]
-    assert stored
-    assert not stored - {row for (row,) in migrated.execute(query)}
+@only("a8386df.dump", "39500b9.dump")
+def test_the_stored_risk_is_that_of_the_shown_crimes(migrated: psycopg.Connection) -> None:
+    query = "select risk_at_night from analytics.risk_by_street order by id"
+    stored = [risk for (risk,) in migrated.execute(query)]
+    assert any(stored)
+    migrated.execute("update core.risk_tests set street_weight = null")
+    migrated.execute("select core.refresh_city_risk(city_id, '{}') from core.cities")
+    assert stored == pytest.approx([risk for (risk,) in migrated.execute(query)], abs=1e-6)
 
 
 def test_analysts_count_the_same_crimes(upgrade: Upgrade, migrated: psycopg.Connection) -> None:

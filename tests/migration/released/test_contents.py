@@ -42,6 +42,18 @@ RENEWED = {
     "core.watch_transitions",
     # A city is indexed again if a street has a number in its name.
     "core.search_entries",
+    # The risk is calculated again, from the crimes as they are shown. test_cities.py checks it.
+    "core.cell_densities",
+    "core.city_cells",
+    "core.city_risk",
+    "core.deferred_densities",
+    "core.edge_risk",
+    "core.hour_weights",
+    "core.part_weights",
+    "core.recent_crimes",
+    "core.risk_factors",
+    "core.risk_tests",
+    "core.time_of_day_factors",
 }
 DROPPED = {"core.street_risks"}
 """Tables whose values a view now calculates."""

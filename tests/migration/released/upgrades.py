@@ -12,23 +12,17 @@ CHANGED = {
     "core.alert_groups": {"draw"},
     "core.crime_category_words": {"category"},
     "core.crime_coverage": {"covered_period", "area"},
-    # Risk at the edge of the crime data's area becomes unknown, which changes the scale of all risk
-    # values.
-    "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
-    "core.edge_risk": {"is_covered"},
-    # More crimes are coarsened, so the next refresh must rebuild the sums of a narrow kernel.
-    "core.risk_tests": {"street_weight"},
-    # These sums are calculated again, from that risk and in another order.
-    "core.city_cells": {"streets_m", "known_share", "risks", "as_of"},
     "partman.part_config": {"automatic_maintenance"},
     "core.owed_kinds": {"description"},
     "core.retentions": {"relations", "due_when"},
     "core.plan_limits": {"meaning", "remedy"},
-    "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
-    "core.road_links": {"all_density", "street_density"},
-    # Sensitive crimes move from their exact position to a grid point. Another test checks that the
-    # total is right.
-    "core.recent_crimes": {"band", "x_m", "y_m", "crimes"},
+    # The risk is calculated again, from the crimes as they are shown.
+    "core.road_links": {
+        "all_density",
+        "street_density",
+        "assumed_all_density",
+        "assumed_street_density",
+    },
     # A sidewalk gets the lighting of its street.
     "core.road_edges": {"is_lit"},
     # Opening hours that may have been misread become unknown.
@@ -50,6 +44,8 @@ CHANGED = {
     "core.last_backup": {"state", "problems"},
     # The workers' schedule moves to core.sender_schedules.
     "core.senders": {"free_at", "next_code_at"},
+    # In a restored dump, a new relation can get the OID of a dropped leaf, and lend it its name.
+    "core.repartitions": {"old_leaves"},
 }
 RENAMED = {"core.held_contacts": "core.alert_recipients"}
 TABLES = """

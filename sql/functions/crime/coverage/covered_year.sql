@@ -11,7 +11,7 @@ begin
         select
             upper(p.period) at time zone p_city.time_zone as since,
             least(lead(lower(p.period)) over (order by p.period) at time zone p_city.time_zone, v_until) as until
-        from (select range_agg(c.covered_period) as periods from core.street_coverage as c where c.city_id = p_city.city_id) as a
+        from (select range_agg(c.covered_period) as periods from core.risk_coverage as c where c.city_id = p_city.city_id) as a
         cross join unnest(a.periods) as p (period)
         order by 1 desc
     loop

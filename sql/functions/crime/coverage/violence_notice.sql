@@ -9,7 +9,7 @@ begin
     end if;
     return coalesce((
         select 'The crime data here has no usable violent crime: the risk reflects other offences, such as theft, and says little about being attacked.'
-        from core.street_coverage as c
+        from core.risk_coverage as c
         left join core.source_violence as v on v.source = c.source and v.city_id = c.city_id
         cross join lateral st_length(st_intersection(c.area, p_line)) as l (covered)
         where c.city_id = p_city_id and st_intersects(c.area, p_line)

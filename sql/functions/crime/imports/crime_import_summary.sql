@@ -51,7 +51,10 @@ select jsonb_build_object(
             'since', (lower(v.covered_period) at time zone (p_city).time_zone)::date,
             'until', ((upper(v.covered_period) - interval '1 second') at time zone (p_city).time_zone)::date,
             'missing', core.missing_months(v.covered_period, (p_city).time_zone),
-            'reports_on', core.reports_on(v.source)
+            'reports_on', coalesce(
+                core.reports_on(v.source),
+                case when core.is_source_hidden(v.source, p_is_for_risk => true) then 'hidden crimes alone' end
+            )
         ) order by v.source), '[]')
         from core.crime_coverage as v
         where v.city_id = (p_city).city_id

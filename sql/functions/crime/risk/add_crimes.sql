@@ -51,7 +51,22 @@ begin
             squared_weight = p.squared_weight + excluded.squared_weight,
             added_weight = p.added_weight + excluded.added_weight
     ),
-    -- A crime whose exact place is hidden gets no bin below 50 m, because the risk around it would reveal that bin.
+    -- A coarse crime is spread over its whole square, or the square's middle would become a false hot spot. Sum each
+    -- square first, because a large one has 400 points.
+    points as (
+        select st_x(w.place) as x, st_y(w.place) as y, w.is_by_people, w.is_street_violence, w.weight
+        from weighed as w
+        where w.square_m = 0
+        union all
+        select s.x + p.east_m, s.y + p.north_m, s.is_by_people, s.is_street_violence, s.weight * p.share
+        from (
+            select st_x(w.place) as x, st_y(w.place) as y, w.square_m, w.is_by_people, w.is_street_violence, sum(w.weight) as weight
+            from weighed as w
+            where w.square_m > 0
+            group by 1, 2, 3, 4, 5
+        ) as s
+        cross join lateral core.square_points(s.square_m) as p
+    ),
     binned as materialized (
         select
             b.width_m, b.is_by_people, b.all_weight, b.street_weight, core.grid_cell(b.x, b.y, 50) as cell,
@@ -60,13 +75,12 @@ begin
         from (
             select
                 l.width_m, w.is_by_people,
-                (floor(st_x(w.place) / s.bin_m) + 0.5) * s.bin_m as x,
-                (floor(st_y(w.place) / s.bin_m) + 0.5) * s.bin_m as y,
+                (floor(w.x / l.bin_m) + 0.5) * l.bin_m as x,
+                (floor(w.y / l.bin_m) + 0.5) * l.bin_m as y,
                 sum(l.share * w.weight) as all_weight,
                 coalesce(sum(l.share * w.weight) filter (where w.is_street_violence), 0) as street_weight
-            from weighed as w
+            from points as w
             cross join core.kernel_layers(v_kernel_m) as l
-            cross join lateral (select greatest(l.bin_m, case when w.is_coarsened then 50 end)) as s (bin_m)
             group by 1, 2, 3, 4
         ) as b
     ),

@@ -4,7 +4,7 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return (select range_merge(range_agg(c.covered_period)) from core.street_coverage as c where c.city_id = p_city_id);
+    return (select range_merge(range_agg(c.covered_period)) from core.risk_coverage as c where c.city_id = p_city_id);
 end
 $$;
 

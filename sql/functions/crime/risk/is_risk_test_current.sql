@@ -14,7 +14,7 @@ select exists(
         from core.hour_weights as h
         where h.city_id = p_city_id
     ) as s
-    where t.city_id = p_city_id and (
+    where t.city_id = p_city_id and t.street_weight is not null and (
         s.weight between t.street_weight / 1.25 and t.street_weight * 1.25
         -- A corrected crime is subtracted and added, so it counts twice.
         and r.added_weight <= 1.5 * s.all_weight
@@ -26,4 +26,4 @@ $$;
 comment on function core.is_risk_test_current(integer) is
 'Returns whether a city''s test still describes its crimes. It does until the weight of street violence has changed '
 'by a quarter, which a large import does at once, and a steady feed within 8 months, or until a quarter of all '
-'crimes have been corrected.';
+'crimes have been corrected, or the crimes are shown differently.';

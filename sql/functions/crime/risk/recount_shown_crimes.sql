@@ -7,11 +7,9 @@ begin
     -- Changing refreshed_at invalidates the crime figures that route analyses have cached in core.cell_figures_kept.
     update core.city_risk as r set last_year = null, refreshed_at = clock_timestamp() where r.last_year is not null;
     perform core.follow_last_year(r.city_id) from core.city_risk as r;
-    -- A narrow kernel spreads coarsened crimes differently, so its sums must be rebuilt.
-    update core.risk_tests as t set street_weight = null
-    where exists (select from core.kernel_layers(t.kernel_m) as l where l.bin_m < 50);
+    update core.risk_tests as t set street_weight = null where t.street_weight is not null;
 end
 $$;
 
 comment on function core.recount_shown_crimes() is
-'Rebuild core.recent_crimes for all cities, and invalidate the cached crime figures of route analyses. Both must be recomputed when the precision of stored crimes changes.';
+'Rebuild core.recent_crimes for all cities, invalidate the cached crime figures of route analyses, and have the next core.refresh_risk rebuild the risk. All three must be recomputed when the precision of stored crimes changes.';

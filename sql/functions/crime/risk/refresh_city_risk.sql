@@ -6,7 +6,7 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = force_custom_plan
 as $$
 declare
-    v_area geometry := (select core.risk_area(c) from core.cities as c where c.city_id = p_city_id);
+    v_area geometry := (select core.risk_catchment(c) from core.cities as c where c.city_id = p_city_id);
     v_has_changes boolean := exists (
         select from core.crime_changes as c where c.change_id = any(p_change_ids) and c.geom && v_area
     );

@@ -11,7 +11,7 @@ begin
     into v_areas, v_digest
     from (
         select s.source, s.area, upper(s.covered_period) as until, max(upper(s.covered_period)) over () as newest
-        from core.street_coverage as s
+        from core.risk_coverage as s
         inner join core.cities as p on p.city_id = s.city_id and st_intersects(p.walkable_bounds, s.area)
         where s.city_id = p_city_id
     ) as c

@@ -11,21 +11,28 @@ declare
 begin
     delete from core.risk_tests as t where t.city_id = p_city_id returning t.kernel_m into v_last_kernel_m;
     with crimes as materialized (
-        select
-            core.grid_cell(st_x(w.place), st_y(w.place), 50) as cell, w.last_day, w.is_street_violence, w.crimes,
-            w.weight
+        select st_x(w.place) as x, st_y(w.place) as y, w.square_m, w.last_day, w.is_street_violence, w.crimes, w.weight
         from core.weigh_crimes(p_city_id, null) as w
         where not w.is_by_people
     ),
 
-    -- The sum cancels the changes that are still pending.
+    -- The sum cancels the changes that are still pending. A coarse attack gets an arbitrary place in its square. At the
+    -- square's middle, it would seem to be predicted by the earlier crimes that are shown there.
     attacks as materialized (
-        select a.cell, a.last_day
+        select
+            a.last_day,
+            core.grid_cell(
+                a.x + a.square_m * (get_byte(dice, 0) / 255.0 - 0.5),
+                a.y + a.square_m * (get_byte(dice, 1) / 255.0 - 0.5), 50
+            ) as cell
         from (
-            select c.cell, c.last_day, sum(c.crimes) as crimes from crimes as c where c.is_street_violence
-            group by c.cell, c.last_day
+            select c.x, c.y, c.square_m, c.last_day, sum(c.crimes) as crimes from crimes as c where c.is_street_violence
+            group by c.x, c.y, c.square_m, c.last_day
         ) as a
-        cross join lateral generate_series(1, a.crimes)
+        cross join lateral generate_series(1, a.crimes) as nth
+        cross join lateral decode(
+            md5(concat_ws(' ', a.x::integer, a.y::integer, a.last_day - '2000-01-01', nth)), 'hex'
+        ) as dice
     ),
 
     held as materialized (
@@ -39,16 +46,28 @@ begin
         where a.last_day <@ (select h.days from held as h)
     ),
 
+    earlier as (
+        select
+            core.grid_cell(s.x + p.east_m, s.y + p.north_m, 50) as cell, s.is_street_violence,
+            s.weight * p.share as weight
+        from (
+            select c.x, c.y, c.square_m, c.is_street_violence, sum(c.weight) as weight
+            from crimes as c
+            where c.last_day < (select lower(h.days) from held as h)
+            group by c.x, c.y, c.square_m, c.is_street_violence
+            having sum(c.crimes) > 0
+        ) as s
+        cross join lateral core.square_points(s.square_m) as p
+    ),
+
     -- All crime and street violence each make half of the map, as in core.density_scales.
     past as materialized (
         select c.cell, sum(c.weight) / sum(sum(c.weight)) over () + coalesce(
             sum(c.weight) filter (where c.is_street_violence)
             / nullif(sum(sum(c.weight) filter (where c.is_street_violence)) over (), 0), 0
         ) as weight
-        from crimes as c
-        where c.last_day < (select lower(h.days) from held as h)
+        from earlier as c
         group by c.cell
-        having sum(c.crimes) > 0
     ),
 
     -- Random ranks have a variance of 1/12. The map must beat them by three standard errors, and by a useful margin.

@@ -1,5 +1,6 @@
-create or replace function core.precision_level(p_source text, p_category text, p_name text)
-returns setof core.precision_levels
+create or replace function core.precision_level(
+    p_source text, p_category text, p_name text, p_is_for_risk boolean default false
+) returns setof core.precision_levels
 language sql stable parallel safe security invoker
 -- This function is not STRICT and sets no search_path, because either would prevent inlining.
 as $$
@@ -14,7 +15,11 @@ from (values (
 cross join lateral (
     select v.*
     from (
-        select p.source, p.category, p.level, false as is_default from core.crime_precision as p
+        select
+            p.source, p.category,
+            case when p_is_for_risk and p.is_in_risk and p.level = 'hidden' then 'street' else p.level end as level,
+            false as is_default
+        from core.crime_precision as p
         union all
         select '*' as source, '*' as category, 'street' as level, true as is_default where k.is_private
     ) as r
@@ -32,9 +37,9 @@ where k.names && array(select p.category from core.crime_precision as p) or k.is
 offset 0 -- noqa: AM09
 $$;
 
-comment on function core.precision_level(text, text, text) is
+comment on function core.precision_level(text, text, text, boolean) is
 'Returns the level at which a crime is shown, or no row if it is shown as published. That is the level of '
 'core.crime_precision for its source and category, or by default "street" unless its name is in '
 'core.public_crime_names. With a null name, only the rules count. Every rule for sexual offences also matches human '
-'trafficking.';
-grant execute on function core.precision_level(text, text, text) to saferoute_api, saferoute_tasks;
+'trafficking. With p_is_for_risk, a rule that lets its hidden crimes add to the risk counts as "street".';
+grant execute on function core.precision_level(text, text, text, boolean) to saferoute_api, saferoute_tasks;
