@@ -14,11 +14,15 @@ begin
         set is_lit = b.is_lit, isolation = b.isolation, isolation_reason = b.isolation_reason, has_shops = b.has_shops
         from edge_batch as b
         where b.edge_id = e.edge_id
-        returning e.edge_id, core.night_penalty(e), core.quiet_penalty(e), core.base_penalty(e)
+        returning
+            e.edge_id, core.night_penalty(e), core.quiet_penalty(e), core.base_penalty(e),
+            case when e.lamp_hours is null then 0 else core.unlit_penalty(e) end as unlit_penalty
     )
 
     update core.road_links as l
-    set night_penalty = s.night_penalty, quiet_penalty = s.quiet_penalty, base_penalty = s.base_penalty
+    set
+        night_penalty = s.night_penalty, quiet_penalty = s.quiet_penalty, base_penalty = s.base_penalty,
+        unlit_penalty = s.unlit_penalty
     from stored as s
     where s.edge_id = l.edge_id;
 

@@ -33,7 +33,7 @@ begin
 
     edges as (
         select
-            e.edge_id, e.geom, e.level, k.class, e.is_lit is true as is_lit, e.is_sidewalk or k.class = 'street' as is_street,
+            e.edge_id, e.geom, e.level, k.class, e.is_sidewalk or k.class = 'street' as is_street,
             e.highway = 'pedestrian' or k.class = 'path' as is_car_free,
             ceil(e.length_m / case when k.class = 'path' then 20 else 50 end)::integer as points,
             case
@@ -49,7 +49,7 @@ begin
 
     samples as (
         select
-            e.edge_id, e.level, e.class, e.is_lit, e.is_street, e.is_car_free, e.points, e.reason, l.land, p.geom,
+            e.edge_id, e.level, e.class, e.is_street, e.is_car_free, e.points, e.reason, l.land, p.geom,
             st_x(p.geom) * v_scale[0] as x, st_y(p.geom) * v_scale[1] as y,
             -- A sample is deep inside the land only if the points 30 m away on all four sides are on such land too. A
             -- park's outline often includes the street along its edge, which has houses on the other side.
@@ -72,6 +72,7 @@ begin
         offset 0
     ),
 
+    -- A lamp is no company, so light ends no isolation. It only lowers core.night_penalty.
     judged as (
         select s.edge_id, s.points, case
             when exists (
@@ -83,16 +84,15 @@ begin
             when s.class = 'residential' and not (s.is_deep and s.land = 'industrial') then null
             when h.xs @> floor(s.x / v_fine_m)::integer and (s.land is null or s.is_street) then null
             when s.land = 'industrial' then 'industrial'
-            when s.class = 'service' then coalesce(s.land, case when not s.is_lit then 'service road' end)
+            when s.class = 'service' then coalesce(s.land, 'service road')
             when s.land is null and n.is_by_building then null
-            -- A lamp is no company, so a lit path still needs a street or a building nearby.
             when not s.is_street and not exists (
                 select from public_streets as r
                 where r.geom && st_expand(s.geom, v_street_m / v_scale[0], v_street_m / v_scale[1])
                     -- Ignore streets above the path, because nobody on a bridge sees the path below it.
                     and r.level <= s.level and st_dwithin(r.line, st_point(s.x, s.y, 4326), v_street_m)
             ) then coalesce(s.land, 'away from streets')
-            when s.is_lit or n.is_by_building then null
+            when n.is_by_building then null
             when not coalesce(t.xs @> floor(s.x / v_coarse_m)::integer, false) then 'far from houses'
         end as reason
         from samples as s

@@ -9,6 +9,8 @@ select (
         -- A main road far from houses, such as a parkway, seldom has a sidewalk unless one is mapped.
         when p_edge.isolation_reason = 'far from houses' and p_edge.highway in ('trunk', 'primary', 'secondary')
             and p_edge.has_sidewalk is not true then 1
+        -- The reason 'unlit' hides that a path lies in the woods, where it must not cost less than a lit one.
+        when p_edge.isolation_reason = 'unlit' and core.way_class(p_edge.highway) = 'path' and not p_edge.is_sidewalk then 1
         when p_edge.isolation_reason in ('service road', 'far from houses', 'unlit', 'no sidewalk') then 0.5
         else 1
     end
