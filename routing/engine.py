@@ -161,7 +161,7 @@ class Engine:
         if trip is None:
             return None
         found: dict[float, dict[str, Any]] = {}
-        latest: list[Piece] = []
+        latest: tuple[list[Piece], list[int]] | None = None
         serialized: dict[str, Any] = {}
         longest = float("inf")
         # If the request limits the detour, first find the shortest walk (risk aversion 0), because
@@ -174,13 +174,13 @@ class Engine:
                 if aversion > wanted:
                     continue
                 if aversion not in found:
-                    pieces = self._pieces(trip, aversion)
-                    if pieces is None:
+                    walk = self._walk(trip, aversion)
+                    if walk is None:
                         return None
                     # Different aversions often give the same walk, so serialize it only if it
                     # differs from the previous walk.
-                    if pieces != latest:
-                        latest, serialized = pieces, _serialize(network, pieces)
+                    if walk != latest:
+                        latest, serialized = walk, _serialize(network, *walk)
                     found[aversion] = {"aversion": aversion, **serialized}
                 if found[aversion]["length_m"] <= longest:
                     break
@@ -190,22 +190,30 @@ class Engine:
         daylight_m = query.get("daylight_m") or math.inf
         if not trip.is_dark and any(daylight_m < w["length_m"] <= longest for w in found.values()):
             dark = self._walks(request, query | {"is_dark": True})
-            return dark and [walk | {"is_dark": True} for walk in dark]
+            return dark and [each | {"is_dark": True} for each in dark]
         return list(found.values())
 
-    def _pieces(self, trip: _Trip, aversion: float) -> list[Piece] | None:
-        """Return the best walk through all stops, or None if the search must run in SQL.
+    def _walk(self, trip: _Trip, aversion: float) -> tuple[list[Piece], list[int]] | None:
+        """Return the best walk through all stops, and the closed links that it goes round.
 
+        Return None if the search must run in SQL.
         The walk is a list of pieces, each of which is the part of one link that the walk uses.
         Pieces of zero length are dropped. If all pieces have zero length, the first is kept.
         """
-        found = []
+        found, bypassed = [], []
+        all_open = replace(trip, closed=NOTHING)
         for start, end in pairwise(trip.stops):
-            part = self._part(trip, aversion, start, end)
+            if end[0] in trip.closed.links:
+                return None  # The destination is closed. Only SQL has the rules for that case.
+            # Closures only remove walks, so one that meets none is still the best.
+            part = self._part(all_open, aversion, start, end)
+            if part is not None and _meets_closure(trip, part, start, end):
+                bypassed += [n for n, _, _ in part if n in trip.closed.links and n != start[0]]
+                part = self._part(trip, aversion, start, end)
             if part is None:
                 return None
             found += part
-        return [piece for piece in found if piece[1] != piece[2]] or found[:1]
+        return [piece for piece in found if piece[1] != piece[2]] or found[:1], bypassed
 
     def _part(self, trip: _Trip, aversion: float, start: Point, end: Point) -> list[Piece] | None:
         key = Key.of(trip.network.city_id, trip.week_hour, trip.is_dark, aversion, trip.lamps_off)
@@ -214,8 +222,6 @@ class Engine:
         walk = [] if is_inside else self._search(trip, key, start, end)
         if walk is None or trip.is_free:
             return walk
-        if end[0] in trip.closed.links:
-            return None  # The destination is closed. Only SQL has the rules for that case.
         # The search above ignored closures, steps and restrictions. If its walk meets none, it is
         # still the best, because they can only make other walks more expensive.
         is_restricted = is_inside or trip.restrictions.affect(trip.network, walk)
@@ -340,13 +346,20 @@ def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool
         network.is_step_barrier[list(passed)].any() or network.is_difficult[list(used)].any()
     ):
         return True
-    if not passed.isdisjoint(trip.closed.links):
+    return _meets_closure(trip, walk, start, end)
+
+
+def _meets_closure(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool:
+    """Return whether a walk passes a closed way or gate, other than those at its ends."""
+    if not trip.closed.links.isdisjoint({link for link, _, _ in walk} - {start[0], end[0]}):
         return True
+    if not trip.closed.gates:
+        return False
     reached = _corners(trip.network, ((link, until) for link, _, until in walk))
     return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.closed.gates)
 
 
-def _serialize(network: Network, walk: list[Piece]) -> dict[str, Any]:
+def _serialize(network: Network, walk: list[Piece], bypassed: list[int]) -> dict[str, Any]:
     """Convert a walk to the fields of the SQL type core.found_walk, except `aversion`.
 
     The arrays are formatted as PostgreSQL array literals.
@@ -358,6 +371,7 @@ def _serialize(network: Network, walk: list[Piece]) -> dict[str, Any]:
         "from_fractions": _array(begins),
         "to_fractions": _array(ends),
         "length_m": sum([abs(end - begin) * length_m[link] for link, begin, end in walk]),
+        "bypassed_edges": _array([edge_id[link] for link in bypassed]),
     }
 
 

@@ -17,6 +17,18 @@ from api.schemas.shapes import (
 )
 from api.schemas.types import Schema, nullable
 
+_HELP_PLACE: dict[str, Schema] = {
+    "kind": one_of(
+        *("police", "hospital", "pharmacy", "station", "shop", "bar"),
+        *("restaurant", "hotel", "help_point"),
+    ),
+    "lon": LON,
+    "lat": LAT,
+    "status": one_of("open", "unknown"),
+    "open_until": nullable(LOCAL),
+    **nullables(TEXT, "name", "address", "opening_hours"),
+}
+
 COMPONENTS: dict[str, Schema] = {
     "FoundPlace": record(
         name=TEXT,
@@ -43,15 +55,7 @@ COMPONENTS: dict[str, Schema] = {
         places=list_of(
             with_more(
                 record(
-                    kind=one_of(
-                        *("police", "hospital", "pharmacy", "station", "shop", "bar"),
-                        *("restaurant", "hotel", "help_point"),
-                    ),
-                    lon=LON,
-                    lat=LAT,
-                    status=one_of("open", "unknown"),
-                    open_until=nullable(LOCAL),
-                    **nullables(TEXT, "name", "address", "opening_hours"),
+                    **_HELP_PLACE,
                     length_m=METRES,
                     duration_s=SECONDS,
                     start_distance_m=METRES,
@@ -62,6 +66,7 @@ COMPONENTS: dict[str, Schema] = {
                 wheelchair=one_of("yes", "limited", "no", "unknown"),
             )
         ),
+        places_without_walk=list_of(record(**_HELP_PLACE, distance_m=METRES)),
     ),
 }
 SUBJECTS: dict[str, dict[str, Schema]] = {

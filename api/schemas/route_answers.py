@@ -100,6 +100,12 @@ COMPONENTS: dict[str, Schema] = {
         lon=LON,
         lat=LAT,
     ),
+    "RouteClosure": record(
+        relation=about(one_of("passes", "ends_at", "goes_round"), "How the route meets it."),
+        **nullables(TEXT, "name", "street"),
+        lon=LON,
+        lat=LAT,
+    ),
     "Route": feature(
         geometry("LineString"),
         with_more(
@@ -115,6 +121,7 @@ COMPONENTS: dict[str, Schema] = {
                     "this also names what it avoids in return.",
                 ),
                 cautions=list_of(_CAUTION),
+                closures=list_of(ref("RouteClosure")),
                 advantages=about(list_of(_ADVANTAGE), "Compared with the shortest walk."),
                 advantages_over_previous=about(
                     list_of(_ADVANTAGE), "Compared with the walk of the next lower aversion."
@@ -259,6 +266,7 @@ COMPONENTS: dict[str, Schema] = {
         length_m=METRES,
         **_ISOLATION,
         fast_road_m=nullable(METRES),
+        closures=list_of(ref("RouteClosure")),
         notice=nullable(TEXT),
         city=TEXT,
         local_time=LOCAL,

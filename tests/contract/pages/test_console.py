@@ -176,6 +176,10 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         if covered == 1:
             detour.update(exposure=600, cautions=["more_crime"])
             detour["advantages"] = ["less_isolation", "less_traffic"]
+            detour["closures"] = [
+                {"relation": "ends_at", "name": "Fair <b>", "street": "Mill Lane"},
+                {"relation": "goes_round", "name": None, "street": None},
+            ]
         detour["guidance"] = answer["features"][-1]["properties"]["guidance"]
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
         if not covered:
@@ -204,7 +208,9 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await expect(page.locator(".card .gain").last).to_have_text("fewer isolated ways")
     covered = 1
     await page.reload()
-    more = ["More reported crime than the shortest.", "Police data up to Dec 2017."]
+    more = ["Ends at a closure before your destination: Mill Lane (Fair <b>)."]
+    more += ["More reported crime than the shortest.", "Police data up to Dec 2017."]
+    more += ["Goes round a closure: unnamed way."]
     gains = "Avoids 300 m of isolated ways. Less exposed to traffic."
     gains += " Compared with “Balanced”: fewer isolated ways and less traffic."
     await expect(facts).to_have_text([gains, *more])

@@ -56,13 +56,17 @@ async def test_a_friend_sees_the_route_only_if_the_walker_shares_it(
 
 @pytest.fixture
 def help_places(town: Town) -> Iterator[None]:
-    """Add a pharmacy that is always open, a police station without hours, and a closed shop."""
+    """Add a pharmacy that is always open, a police station without hours, and a closed shop.
+
+    No walk reaches the hospital, which is far from every street.
+    """
     town.database.execute(
         """insert into core.places (city_id, kind, help_kind, name, geom, open_minutes)
         select c.city_id, p.kind, p.kind, p.name, st_point(p.lon, 38.902, 4326), p.minutes
         from core.cities as c, (values
             ('pharmacy', 'Owl <b>', -77.031, array['{[0,10080)}'::int4multirange]),
             ('police', null, -77.033, null),
+            ('hospital', null, -77.045, null),
             ('shop', 'Closed', -77.034, array['{}'::int4multirange])
         ) as p (kind, name, lon, minutes)"""
     )
@@ -83,6 +87,7 @@ async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> N
     await phone.tap("Help nearby")
     places = page.locator("#nearby-list").get_by_role("link")
     expected = [r"^Owl <b>\d+ min · \d+\smPharmacyAlways open$", r"^Police.*Hours unknown$"]
+    expected += [r"^Hospital.*No route found\. .* in a straight line\.$"]
     await expect(places).to_have_text([re.compile(text) for text in expected])
     await phone.check("nearby-1-list")
 

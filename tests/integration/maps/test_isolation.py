@@ -85,6 +85,7 @@ def draw_signs(d):
     d.line((0, 0), (300, 0), highway="secondary", name="Empty Road")
     d.line((0, 400), (300, 400), highway="secondary", name="Shop Road")
     d.line((0, 800), (300, 800), highway="footway", name="Lit Path", lit="yes")
+    d.line((900, 0), (1200, 0), highway="secondary", name="Lit Road", lit="yes")
     d.line((0, 1200), (300, 1200), highway="footway", name="Estate Path")
     for x in range(0, 320, 40):
         d.point(x, 415, shop="bakery")
@@ -183,6 +184,7 @@ def streets(answer, n=0):
         ("Dark Street", "unlit"),
         ("Empty Road", "far from houses"),
         ("Shop Road", None),
+        ("Lit Road", "far from houses"),
         ("Lit Path", "away from streets"),
         ("Estate Path", None),
         ("Centre Street 240", None),

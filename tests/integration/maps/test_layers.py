@@ -129,7 +129,7 @@ def test_layers_that_close_the_same_way_are_independent(dba):
     assert one(dba, CLOSED) == ["Underpass"]
 
 
-def test_lamps_light_their_way_and_draw_the_night_walk_to_it(dba):
+def test_lamps_light_an_alley_but_draw_no_night_walk_to_it(dba):
     def safest():
         walk = by_postgresql(dba, trip((0, 60), (400, 60)))["features"][-1]
         return round(walk["properties"]["length_m"], -1)
@@ -138,9 +138,9 @@ def test_lamps_light_their_way_and_draw_the_night_walk_to_it(dba):
     assert safest() == 520
     tiles = one(dba, "select core.tile_version('streets')")
     assert replace(dba, "lamps", "lamps", *LAMPS, {"geom": shape((100, 200))}) == (15, 1, 1)
-    assert dba.execute(ALLEY).fetchone() == (True, 0)
+    assert dba.execute(ALLEY).fetchone() == (True, 1)
     assert one(dba, LIT) == ["Alley"]
-    assert safest() == 480
+    assert safest() == 520
     assert one(dba, "select core.tile_version('streets')") > tiles
 
 
@@ -246,7 +246,7 @@ def test_layers_outlive_a_new_map_but_not_their_city(db, tmp_path):
     load_town(conninfo(db), tmp_path, town)
     assert one(db, CLOSED) == ["New Street", "Underpass"]
     assert one(db, "select sum(unmatched) from ops.layers") == 0
-    assert db.execute(ALLEY).fetchone() == (True, 0)
+    assert db.execute(ALLEY).fetchone() == (True, 1)
     assert [place["name"] for place in help_at(db, NIGHT)] == ["Lodge"]
     db.execute("select core.remove_city(city_id) from core.cities")
     for table in ("local_features", "lamp_lit_edges", "road_closures", "places"):

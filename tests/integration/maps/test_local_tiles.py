@@ -61,6 +61,6 @@ def test_analysts_see_every_feature_and_what_the_lamps_have_changed(town) -> Non
         ("lamps", len(ALLEY_LAMPS), len(ALLEY_LAMPS), None),
     ]
     alley = "select is_lit, isolation_reason from analytics.risk_by_street where street = 'Alley'"
-    assert town.execute(alley).fetchall() == [(True, None)]
+    assert town.execute(alley).fetchall() == [(True, "service road")]
     town.execute("reset role; select ops.remove_layer('Town', 'lamps'); set role analyst")
     assert town.execute(alley).fetchall() == [(None, "service road")]

@@ -8,6 +8,7 @@ import { circle, cut } from "../shared/geometry.js";
 import { preference } from "../shared/preferences.js";
 import { distance, language, list, minutes, month, number, t, units } from "../shared/words.js";
 import { isNamed, maneuverIcon, maneuvers } from "../walk/maneuvers.js";
+import { closureSentences } from "./closures.js";
 import { showRecords } from "./show-records.js";
 import { avoidedPlaces, optionsVersion, unmetWishKeys, wishes, wishSentences } from "./wishes.js";
 
@@ -183,12 +184,14 @@ function gainOverPrevious(walk, features) {
 }
 
 /** Return a sentence for each end of the routes that is far from what was asked, or behind an obstacle. @param {any} answer @returns {string[]} */
-function distantEnds({ is_start_distant, is_end_distant, start_distance_m, end_distance_m, start_obstacle, end_obstacle }) {
+function distantEnds({ is_start_distant, is_end_distant, start_distance_m, end_distance_m, start_obstacle, end_obstacle, features }) {
+  const isClosureNamed = end_obstacle === "closed" && closureSentences(features[0].properties, ["ends_at"]).length > 0;
   return [
     is_start_distant && t("begins_away", { distance: distance(start_distance_m) }),
     Boolean(start_obstacle) && start_obstacle !== "steps" && t("begins_behind"),
     is_end_distant && t("ends_away", { distance: distance(end_distance_m) }),
     Boolean(end_obstacle) &&
+      !isClosureNamed &&
       !["steps", "inaccessible", "partly_accessible"].includes(end_obstacle) &&
       t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
   ].filter((sentence) => sentence !== false);
@@ -201,6 +204,7 @@ function warnings(walk) {
   const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
   return [
     ...wishSentences(walk),
+    ...closureSentences(walk),
     has("forbidden_crossing") && t("has_forbidden"),
     has("fast_road") && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     has("more_crime") && t("more_crime"),
@@ -218,7 +222,7 @@ function warnings(walk) {
 /** Return the kinds of a route's warnings, without their figures. @param {any} walk @param {any} answer @returns {string[]} */
 export function warningKinds(walk, answer) {
   const ofEnds = ["is_start_distant", "is_end_distant", "start_obstacle", "end_obstacle"].filter((name) => answer[name]);
-  return [...walk.cautions, ...walk.unmetWishes, ...ofEnds];
+  return [...walk.cautions, ...walk.unmetWishes, ...closureSentences(walk), ...ofEnds];
 }
 
 /**
@@ -256,9 +260,10 @@ export function facts(walk, answer) {
   }
   /** @param {string} kind @param {string | undefined} text */
   const item = (kind, text) => (text ? [make("li", { class: kind }, text)] : []);
+  const [detour] = closureSentences(walk, ["goes_round"]);
   const plain = gain || warned.length || cardGain(walk, shortest) ? undefined : details.shift();
   return {
-    summary: [...item("good", gain), ...item("soft", plain), ...warned.flatMap((text) => item("bad", text))],
+    summary: [...item("good", gain), ...item("soft", plain), ...warned.flatMap((text) => item("bad", text)), ...item("soft", detour)],
     details: details.flatMap((text) => item("soft", text)),
   };
 }

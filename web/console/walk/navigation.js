@@ -4,6 +4,7 @@
 
 import { signedIn } from "../account/account.js";
 import { scene } from "../map/scene.js";
+import { closureSentences } from "../plan/closures.js";
 import { chooseOptions } from "../plan/route-options.js";
 import { fetchGuidance, findWalks, mapLines, steps } from "../plan/walks.js";
 import { isOutdated, optionsVersion, PACES, wishSentences } from "../plan/wishes.js";
@@ -203,7 +204,8 @@ function draw() {
     if (!route && !byId("way-directions").hidden) {
       openPanel("");
     }
-    say(byId("way-notices"), [...wishSentences(route), ...(lacksGuidance(route) ? [t("brief_directions")] : [])].join(" "));
+    const notices = [...wishSentences(route), ...closureSentences(route), ...(lacksGuidance(route) ? [t("brief_directions")] : [])];
+    say(byId("way-notices"), notices.join(" "));
     addGuidance();
     scene.draw(mapLines(line, route), null, walk.to);
   }

@@ -28,7 +28,7 @@ begin
             end if;
         end loop;
         v_route := coalesce(v_route, core.measure_walk(
-            p_city, p_trip, (v_walk.best_for, v_walk.edge_ids, v_walk.from_fractions, v_walk.to_fractions, null),
+            p_city, p_trip, (v_walk.best_for, v_walk.edge_ids, v_walk.from_fractions, v_walk.to_fractions, null, null),
             p_wish.guidance is not null));
         v_route.aversions := v_walk.aversions;
         v_routes := v_routes || v_route;

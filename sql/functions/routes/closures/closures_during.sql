@@ -1,9 +1,9 @@
 create or replace function core.closures_during(
     p_when core.time_window, p_from_at point, p_to_at point, p_free_m float8
-) returns table (city_id integer, edge_id bigint, vertex_id bigint)
+) returns table (city_id integer, edge_id bigint, vertex_id bigint, feature_id bigint)
 language sql stable parallel safe security invoker
 as $$
-select c.city_id, c.edge_id, c.vertex_id
+select c.city_id, c.edge_id, c.vertex_id, c.feature_id
 from core.road_closures as c
 where c.month = (p_when).month and c.closed && (p_when).minutes
     -- Use scalar subqueries, because a join would read all vertices, which takes as long as the route search.

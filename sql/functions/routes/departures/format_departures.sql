@@ -54,7 +54,7 @@ begin
             'notice', nullif(concat_ws(' ', core.violence_notice(p_city.city_id, v_streets), case
                 when coalesce(max(t.known_m), 0) = 0 then 'No source of crime data covers this walk: no hour is known to be safer.'
                 when not bool_or(t.is_advisable) then 'The way is closed now, and opens only between midnight and sunrise: no hour is advised.'
-            end, v_trip.needs_notice, case when v_trip.is_step_free then core.ends_notice(v_trip) end,
+            end, v_trip.needs_notice, case when v_trip.is_step_free or v_trip.to_obstacle = 'closed' then core.ends_notice(v_trip) end,
             (array_agg(t.warning order by t.n))[1]), ''),
             'departures', coalesce(json_agg(t.walk order by t.n), '[]'))
         from described as t

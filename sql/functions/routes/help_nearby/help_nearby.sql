@@ -18,6 +18,9 @@ declare
     v_entry json;
     v_places json[] := '{}';
     v_behind_steps json[] := '{}'; -- These only fill the list up.
+    v_refused_for text;
+    v_unreached core.help_place[] := '{}';
+    v_unfit core.help_place[] := '{}'; -- Only her needs rule out a walk to these.
 begin
     perform core.check_time(p_at);
     perform core.refuse_swapped(p_position);
@@ -38,23 +41,19 @@ begin
             v_walk := v_answer.features -> -1;
         exception
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR014' then
-                continue; -- Skip this place, because no route leads there.
+                get stacked diagnostics v_refused_for = column_name;
+                if v_refused_for in ('step_free', 'keep_away') then
+                    v_unfit := v_unfit || v_place;
+                else
+                    v_unreached := v_unreached || v_place;
+                end if;
+                continue;
         end;
         select * into v_figures from json_to_record(v_walk -> 'properties') as f (length_m numeric, duration_s numeric, steps text);
         continue when v_place.open_min * 60 <= v_figures.duration_s;
         continue when v_place.kind not in ('police', 'hospital') and v_figures.steps like '%private%'
             and core.is_for_residents(v_city, st_point(v_place.lon, v_place.lat, 4326), p_position);
-        v_entry := concat(core.unclosed_json_object(json_build_object(
-            'name', v_place.name,
-            'kind', v_place.kind,
-            'lon', round(v_place.lon::numeric, 6),
-            'lat', round(v_place.lat::numeric, 6),
-            'address', core.address_text(v_place.street, v_place.house_number, v_facts.country),
-            'status', case when v_place.open_min is null then 'unknown' else 'open' end,
-            'open_until', case
-                when v_place.open_min < 10080 then to_char(v_local + make_interval(mins => v_place.open_min), 'YYYY-MM-DD"T"HH24:MI')
-            end,
-            'opening_hours', v_place.opening_hours,
+        v_entry := concat(core.unclosed_json_object(core.help_entry(v_place, v_local, v_facts.country)), ', ', substr(core.unclosed_json_object(json_build_object(
             'length_m', v_figures.length_m,
             'duration_s', v_figures.duration_s,
             'start_distance_m', v_answer.start_distance_m,
@@ -62,7 +61,7 @@ begin
             'start_obstacle', v_answer.start_obstacle,
             'end_obstacle', v_answer.end_obstacle,
             'walk', v_walk
-        )), case when p_needs.is_step_free then format(
+        )), 2), case when p_needs.is_step_free then format(
             -- An accessible door is of no use behind steps.
             ', "wheelchair" : "%s"',
             case when (v_place.wheelchair, v_answer.end_obstacle) = ('yes', 'steps') then 'unknown' else v_place.wheelchair end)
@@ -79,11 +78,16 @@ begin
         p_needs.keep_away := core.widened_to(p_needs.keep_away, p_position);
         return core.help_nearby(p_position, p_at, p_needs, p_places);
     end if;
+    if cardinality(v_places) = 0 then
+        v_unreached := v_unreached || v_unfit;
+    end if;
     return json_build_object(
         'city', v_city.name,
         'local_time', to_char(v_local, 'YYYY-MM-DD"T"HH24:MI'),
         'emergency_number', v_facts.emergency_number,
         'notice', nullif(concat_ws(' ', case
+            when cardinality(v_places) = 0 and cardinality(v_unreached) > 0
+                then 'No walk was found to any place nearby, so they are listed without one.'
             when cardinality(v_places) = 0 then 'The map shows no place within 2 km that may be open. There may be places that it lacks.'
             when not exists (select from unnest(v_places) as p where p ->> 'status' = 'open')
                 then 'No place within 2 km is known to be open. The opening hours of these places are unknown.'
@@ -99,9 +103,16 @@ begin
         end), ''),
         'places', (
             select coalesce(json_agg(p order by
-                p ->> 'end_obstacle' in ('steps', 'inaccessible') is true, p ->> 'status',
-                (p ->> 'length_m')::float8 + case p ->> 'end_obstacle' when 'partly_accessible' then 300 else 0 end), '[]')
+                p ->> 'end_obstacle' in ('steps', 'inaccessible') is true,
+                core.help_rank(p ->> 'kind', p ->> 'status' = 'open', (p ->> 'length_m')::float8 + case p ->> 'end_obstacle'
+                    when 'partly_accessible' then 300 when 'closed' then (p ->> 'end_distance_m')::float8 else 0 end)), '[]')
             from unnest(v_places) as p
+        ),
+        'places_without_walk', (
+            select coalesce(json_agg(
+                core.help_entry(u, v_local, v_facts.country)::jsonb || jsonb_build_object('distance_m', round(u.metres::numeric, 1))
+                order by core.help_rank(u.kind, u.open_min is not null, u.metres)), '[]')
+            from unnest(v_unreached[:6]) as u
         )
     );
 end

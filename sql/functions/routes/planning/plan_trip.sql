@@ -46,6 +46,9 @@ begin
     end loop;
     v_trip.edge_ids := v_trip.edge_ids || v_ends.to_edge;
     v_trip.fractions := v_trip.fractions || v_ends.to_fraction;
+    if v_has_closures then
+        v_trip := core.with_open_end(p_to_city, v_trip, p_wish, v_when);
+    end if;
     v_trip.avoided := case when p_wish.avoid = '{}' then '{}' else core.avoided_keys(v_city_ids, p_wish.avoid, v_trip.lamps_off) end;
     if v_needs.is_step_free or v_needs.keep_away is not null then
         v_circles := core.circles_on_map(array[p_city, p_to_city], v_needs.keep_away);

@@ -17,6 +17,8 @@ declare
     v_isolated record;
     v_is_dark boolean;
     v_traffic text;
+    v_when core.time_window;
+    v_closures jsonb;
     v_kept float8 := 1;
 begin
     with segments as materialized (
@@ -54,6 +56,8 @@ begin
         v_kept := least(v_kept, 1 - least(v_most_lost, greatest(v_line.fast_m / v_line.length_m, v_line.fast_m / v_spoiling_m)));
         v_traffic := format('This route follows a fast road without a mapped sidewalk for %s m.', 10 * round(v_line.fast_m / 10));
     end if;
+    v_when := core.walk_minutes(p_city.city_id, p_at, core.walk_duration(v_line.length_m, p_speed_mps));
+    v_closures := core.named_closures(v_when, core.closed_edges_along(p_city, p_line, v_when), null, null);
     return json_build_object(
         'score', case when v_line.known_m > 0 then round((100 * v_kept * (1 - v_line.exposure_m / v_line.length_m))::numeric) end,
         -- A city without any crime data has no mean risk to assume.
@@ -64,7 +68,8 @@ begin
         'isolated_m', round(v_line.isolated_m::numeric, 1),
         'isolated_stretches', v_isolated.stretches,
         'fast_road_m', round(v_line.fast_m::numeric, 1),
-        'notice', nullif(concat_ws(' ', case
+        'closures', v_closures,
+        'notice', nullif(concat_ws(' ', core.closures_notice(v_closures), case
             when v_line.known_m > 0 then core.violence_notice(p_city.city_id, p_line)
             else 'No source of crime data covers this route: its risk is unknown.'
         end, v_traffic, 'This route ' || v_isolated.summary || '.'), ''),

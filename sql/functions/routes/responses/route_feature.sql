@@ -1,12 +1,16 @@
 create or replace function core.route_feature(
     p_offer core.walk_offer, p_number integer, p_risky_stretches json, p_isolated_stretches json, p_warning text,
-    p_guidance text, p_is_brief boolean, p_needs core.needs_report
+    p_more_properties text, p_is_brief boolean, p_needs core.needs_report
 ) returns text
 language plpgsql stable parallel safe security invoker
 as $$
 declare
     v_route constant core.offered_walk := p_offer.routes[p_number];
     v_shortest constant core.offered_walk := case when p_offer.routes[1].aversions[1] = 0 then p_offer.routes[1] end;
+    -- She may go on to her door from a closure, which must not make her late.
+    v_closed_m constant float8 := case
+        when (p_offer.trip).closed_end_edge is null then 0 else (p_offer.trip).to_distance_m
+    end;
 begin
     return concat(
         '{"type":"Feature","geometry":',
@@ -25,7 +29,7 @@ begin
             'best_for', v_route.best_for,
             'length_m', core.rounded(v_route.length_m, 0.1),
             'duration_s', round((v_route.length_m / (p_offer.trip).speed_mps)::numeric),
-            'allowed_s', core.allowed_seconds(v_route.length_m / (p_offer.trip).speed_mps),
+            'allowed_s', core.allowed_seconds((v_route.length_m + v_closed_m) / (p_offer.trip).speed_mps),
             'exposure', round(v_route.exposure_m::numeric, 1),
             'risk', case when core.has_known_risk(v_route) then
                 round(coalesce(v_route.exposure_m / nullif(v_route.length_m, 0), v_route.turns[1].risk)::numeric, 4) end,
@@ -50,14 +54,14 @@ begin
             'method', 'least sum of length * (1 + aversion * (risk + penalties for traffic, and for isolation after dark)): what Dijkstra''s algorithm finds over the whole city')),
         ',"steps":', case when p_is_brief then 'null' else core.route_steps(v_route) end,
         ',"risky_stretches":', p_risky_stretches,
-        ',"guidance":' || p_guidance, '}}');
+        p_more_properties, '}}');
 end
 $$;
 
 comment on function core.route_feature(
     core.walk_offer, integer, json, json, text, text, boolean, core.needs_report
 ) is
-'Returns the GeoJSON feature of an offer''s route number p_number as JSON text, with coordinates to 6 decimals (0.1 m). length_diff_m and exposure_diff are relative to the shortest walk, and null if that is not offered. p_guidance comes from core.osrm_route, or is null. A brief feature has no geometry and no steps.';
+'Returns the GeoJSON feature of an offer''s route number p_number as JSON text, with coordinates to 6 decimals (0.1 m). length_diff_m and exposure_diff are relative to the shortest walk, and null if that is not offered. p_more_properties is JSON text, with a comma before each member. A brief feature has no geometry and no steps.';
 grant execute on function core.route_feature(
     core.walk_offer, integer, json, json, text, text, boolean, core.needs_report
 ) to saferoute_api;

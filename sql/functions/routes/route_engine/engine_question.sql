@@ -8,8 +8,7 @@ begin
         v_closed := (
             select jsonb_build_object('month', w.month, 'minutes', (
                 select jsonb_agg(jsonb_build_array(lower(r), upper(r))) from unnest(w.minutes) as r))
-            from core.walk_minutes(
-                p_trip.city_id, p_trip.depart_at, core.likely_duration(p_trip.straight_m, p_trip.speed_mps)) as w
+            from core.trip_minutes(p_trip) as w
         );
     end if;
     return to_jsonb(p_trip) || v_closed || (

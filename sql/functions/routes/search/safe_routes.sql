@@ -5,6 +5,7 @@ as $$
 declare
     v_map record;
     v_trip core.trip;
+    v_shortened core.trip;
     v_found core.found_walk[];
     v_offer core.walk_offer;
     v_error text;
@@ -19,6 +20,13 @@ begin
             v_trip := core.plan_trip(v_map.city, v_map.to_city, p_wish);
             -- 3. Find walks (search/). In routing.plan_walks and routing.format_walks, the route engine does this.
             v_found := core.find_walks(v_trip, p_wish.aversions, p_wish.max_detour);
+            if v_found = '{}' then
+                v_shortened := core.cut_at_closure(v_map.to_city, v_trip, p_wish.stops[cardinality(p_wish.stops)]);
+                if v_shortened.closed_end_edge is not null then
+                    v_trip := v_shortened;
+                    v_found := core.find_walks(v_trip, p_wish.aversions, p_wish.max_detour);
+                end if;
+            end if;
             if v_found = '{}' then
                 perform core.fail_on_argument('SR012', w.detail, w.argument) from core.why_no_walk(v_trip) as w;
             end if;

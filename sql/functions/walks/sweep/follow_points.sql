@@ -13,6 +13,7 @@ declare
     v_error_m float8;
     v_allowed_m float8 := p_watch.deviation_m;
     v_gap geometry;
+    v_farther_m float8;
     v_arrival record;
     v_anchor geometry := p_watch.last_position;
     v_anchor_at timestamptz := p_watch.located_at;
@@ -61,6 +62,13 @@ begin
                 ] loop
                     v_away_m := least(v_away_m, case when st_length(v_gap) <= 300 then st_distance(v_gap, v_at_m) end);
                 end loop;
+                -- From a closure she may take any way to her door, as long as she gets no farther from it.
+                v_farther_m := st_distance(watch.destination_m, v_at_m) - st_distance(watch.destination_m, st_endpoint(watch.route_m));
+                if v_away_m > v_allowed_m * 0.8 and v_farther_m < v_away_m and core.ends_at_closure(
+                    st_transform(st_endpoint(watch.route_m), 4326), st_transform(watch.destination_m, 4326)
+                ) then
+                    v_away_m := greatest(0, v_farther_m);
+                end if;
                 if st_distance(watch.building_m, v_at_m) = 0 then
                     -- A position that may have drifted in from outside neither begins nor ends a deviation.
                     v_away_m := case when core.is_indoors(watch, v_at_m, v_point.accuracy_m) then 0 end;

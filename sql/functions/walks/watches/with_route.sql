@@ -29,6 +29,7 @@ begin
             v_destination := case
                 when core.metres_apart(st_endpoint(v_route), p_journey.destination) <= 200 then p_journey.destination
                 when core.metres_apart(st_endpoint(v_route), st_endpoint(p_watch.route)) <= 200
+                    or core.ends_at_closure(st_endpoint(v_route), st_transform(p_watch.destination_m, 4326))
                     then st_transform(p_watch.destination_m, 4326)
                 else st_endpoint(v_route)
             end;

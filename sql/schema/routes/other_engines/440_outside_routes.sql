@@ -4,4 +4,4 @@ insert into core.endpoints (endpoint, class) values
 ('/outside-routes', 'routes')
 on conflict (endpoint) do update set class = excluded.class;
 
-grant select on core.road_closures, core.road_vertices to saferoute_tasks;
+grant select on core.road_closures, core.road_vertices, core.local_features to saferoute_tasks;

@@ -7,7 +7,7 @@ language sql stable
 as $$
 select (f.walk).aversion
 from core.fitting_walks(
-    array[(0, null, null, null, 1000), (3, null, null, null, 900), (12, null, null, null, p_safest_m)]::core.found_walk[],
+    array[(0, null, null, null, 1000, null), (3, null, null, null, 900, null), (12, null, null, null, p_safest_m, null)]::core.found_walk[],
     '{12}', 0.5) as f
 $$;
 

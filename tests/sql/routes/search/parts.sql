@@ -48,7 +48,7 @@ select is(pg_temp.walk(640, 0, 800, 150), '0 m to 310 m of Park Path, 0 m off', 
 
 -- The distance from each position to its street.
 select is(pg_temp.walk(50, 5, 500, -20), '5 m to 450 m of High Street, 20 m off', 'the response states how far each end is from its street');
-select is(core.find_path(tests.trip(1, 0, 20, 0), 1, 0)::text, '(,,,)', 'a search between unconnected parts returns at once');
+select is(core.find_path(tests.trip(1, 0, 20, 0), 1, 0)::text, '(,,,,)', 'a search between unconnected parts returns at once');
 select is(
     api.risk_at(st_x(p), st_y(p)) ->> 'street', 'Isle Road', 'risk_at uses the island''s street for a position on the island'
 ) from tests.town_point(300, 255) as p;
