@@ -7,8 +7,9 @@ from typing import Annotated, Any
 import psycopg
 from typer import Argument, Option, echo
 
-from ops.loading.areas import guessing, naming, outlines, reading
+from ops.loading.areas import guessing, naming, outlines
 from ops.loading.areas.columns import Column, clean
+from ops.loading.files import shapes as reading
 from ops.loading.files.decoding import Encoding
 from ops.loading.files.errors import FileError
 from ops.shared import maintenance

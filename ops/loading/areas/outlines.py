@@ -4,7 +4,7 @@ import math
 from dataclasses import dataclass, field
 from typing import Any
 
-from ops.loading.areas import limits
+from ops.loading.files import limits
 from ops.loading.files.errors import FileError
 
 NO_POLYGON = "it is a point or a line"

@@ -5,8 +5,8 @@ from collections.abc import Collection, Sequence
 
 import psycopg
 
-from ops.loading.crimes.samples import Column
 from ops.loading.files import headings
+from ops.loading.files.samples import Column
 
 WEAPONS = "possession of weapons"
 _PRIORITY = re.compile(

@@ -23,9 +23,9 @@ from ops.loading.crimes.categories import (
     rivals,
 )
 from ops.loading.crimes.formats import FOR_ALL, LON_LAT, ONE_KIND_HINT, ROLES, UnknownFormatError
-from ops.loading.crimes.samples import Column, Value, describe
 from ops.loading.files import headings
 from ops.loading.files.errors import FileError
+from ops.loading.files.samples import Column, Value, describe
 
 _WHOLE_DATE = re.compile(r"\d+\D\d+\D\d")
 _NOT_THE_START, _REPORTED, _NEUTRAL, _INCIDENT, _OCCURRED = range(5)

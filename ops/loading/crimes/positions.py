@@ -13,9 +13,9 @@ from statistics import median
 import psycopg
 
 from ops.loading.crimes.formats import LON_LAT
-from ops.loading.crimes.samples import Column, Value
 from ops.loading.files import headings
 from ops.loading.files.errors import FileError
+from ops.loading.files.samples import Column, Value
 
 Point = tuple[float, float]
 _WEB_MERCATOR = 3857

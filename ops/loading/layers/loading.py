@@ -10,10 +10,10 @@ import psycopg
 from typer import Argument, Option, echo
 
 from common.settings import settings
-from ops.loading.areas.reading import stem
 from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.files.decoding import Encoding
 from ops.loading.files.errors import FileError
+from ops.loading.files.shapes import stem
 from ops.loading.importing import importing
 from ops.loading.layers import columns, reading, summary
 from ops.loading.layers.columns import DateOrder, Kind

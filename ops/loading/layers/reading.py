@@ -5,11 +5,11 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ops.loading.areas import reading
-from ops.loading.areas.reading import Layer
 from ops.loading.files import contents, gis, headings, sources, tables, text
+from ops.loading.files import shapes as reading
 from ops.loading.files.errors import FileError
 from ops.loading.files.headings import plain
+from ops.loading.files.shapes import Layer
 
 KINDS = "GeoJSON, CSV, a shapefile or a GeoPackage"
 _ANY_SHAPES = reading.Wanted(("",), 1_000_000, "shapes", "holds no shapes")

@@ -17,7 +17,7 @@ import pytest
 import shapely
 
 from common.system.paths import REPOSITORY
-from ops.loading.areas import reading
+from ops.loading.files import shapes as reading
 from ops.loading.files.errors import FileError
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.shared import shared

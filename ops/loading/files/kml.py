@@ -11,7 +11,7 @@ from typing import Any
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
-from ops.loading.areas import limits
+from ops.loading.files import limits
 from ops.loading.files.errors import FileError
 
 # ArcGIS writes a shape's values only into an HTML table in its description.

@@ -8,8 +8,7 @@ from itertools import islice
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
-from ops.loading.areas import kml, limits
-from ops.loading.files import contents, decoding, geojson, gis, kinds, sources, tables
+from ops.loading.files import contents, decoding, geojson, gis, kinds, kml, limits, sources, tables
 from ops.loading.files.errors import FileError
 from ops.loading.files.headings import plain
 
