@@ -9,7 +9,7 @@ from typer import Argument, Option, echo
 
 from ops.loading.areas import guessing, naming, outlines
 from ops.loading.areas.columns import Column, clean
-from ops.loading.files import shapes as reading
+from ops.loading.files import shapes as shape_files
 from ops.loading.files.decoding import Encoding
 from ops.loading.files.errors import FileError
 from ops.shared import maintenance
@@ -31,7 +31,7 @@ _NO_SYSTEM = (
 def import_areas(
     file: Annotated[
         Path,
-        Argument(exists=True, metavar="FILE", help=f"{reading.KINDS}, also in a ZIP archive."),
+        Argument(exists=True, metavar="FILE", help=f"{shape_files.KINDS}, also in a ZIP archive."),
     ],
     layer: Annotated[
         str | None,
@@ -53,21 +53,21 @@ def import_areas(
     if layer is not None and not layer.strip():
         raise OperatorError("--layer is empty: leave it out, or name the set of areas")
     layer = layer and layer.strip()
-    source = reading.find(file, layer)
+    source = shape_files.find(file, layer)
     try:
         with bar("Reading the shapes"):
-            found = reading.read(source, layer, encoding)
-        _load(found, layer or found.name or reading.stem(source), name, dry_run)
+            found = shape_files.read(source, layer, encoding)
+        _load(found, layer or found.name or shape_files.stem(source), name, dry_run)
     except FileError as error:
         raise FileError(printable(f"{source.name} {error}")) from None
 
 
-def _load(found: reading.Layer, layer: str, heading: str | None, dry_run: bool) -> None:
+def _load(found: shape_files.Layer, layer: str, heading: str | None, dry_run: bool) -> None:
     if len(layer := printable(layer)) > naming.LONGEST_NAME:
         raise FileError(f"needs a --layer of at most {naming.LONGEST_NAME} characters")
     # Files from web maps are often in Web Mercator. If that guess is wrong, they miss the city.
     is_mercator = outlines.are_projected(found.shapes)
-    shapes = reading.in_degrees(found.shapes, "EPSG:3857") if is_mercator else found.shapes
+    shapes = shape_files.in_degrees(found.shapes, "EPSG:3857") if is_mercator else found.shapes
     with bar("Checking the outlines"):
         drawn = outlines.repair(shapes)
     if not drawn.polygons:
@@ -151,7 +151,9 @@ def _changes(names: naming.Names, drawn: outlines.Outlines, far: list[str]) -> l
     ]
 
 
-def _omissions(found: reading.Layer, left_out: dict[int, str], column: Column | None) -> list[str]:
+def _omissions(
+    found: shape_files.Layer, left_out: dict[int, str], column: Column | None
+) -> list[str]:
     """Describe each shape that is left out, by its number in the file and its name."""
     lines = []
     for row, reason in sorted(left_out.items()):
@@ -160,8 +162,8 @@ def _omissions(found: reading.Layer, left_out: dict[int, str], column: Column | 
     return lines
 
 
-def _nothing_left(found: reading.Layer, left_out: dict[int, str]) -> FileError:
+def _nothing_left(found: shape_files.Layer, left_out: dict[int, str]) -> FileError:
     faults = {row: reason for row, reason in left_out.items() if reason != outlines.NO_POLYGON}
     if not faults:
-        return FileError(reading.NO_POLYGONS)
+        return FileError(shape_files.NO_POLYGONS)
     return FileError(f"has no usable area. {' '.join(_omissions(found, faults, None)[:3])}")

@@ -12,15 +12,15 @@ from typer import Argument, Option, echo
 from common.settings import settings
 from ops.database.partitions.regions import fill_after_import
 from ops.database.risk import proof, refresh_risk
+from ops.loading.crimes import sources as crime_sources
 from ops.loading.crimes.formats import FormatName, wanted
 from ops.loading.crimes.loading import Intent, Request, load
 from ops.loading.crimes.report import print_import
 from ops.loading.crimes.summary import Summary
-from ops.loading.files import sources as crime_sources
 from ops.loading.files.decoding import Encoding
 from ops.loading.files.errors import FileError
 from ops.loading.files.gis import Source
-from ops.loading.files.sources import Unreadable
+from ops.loading.files.sources import Unreadable, readable
 from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 
@@ -140,7 +140,7 @@ def import_files(files: Sequence[Path], request: Request) -> Summary:
     for name in left_out:
         echo(printable(f"{name}: left out, it has no street crimes"))
     if len(found) == 1:
-        summary = load(settings().owner_conninfo, crime_sources.readable(found[0]), request)
+        summary = load(settings().owner_conninfo, readable(found[0]), request)
         failures: list[str] = []
     else:
         if request.intent is Intent.REPLACE:
@@ -181,7 +181,7 @@ def _replacing_together(files: Sequence[Source | Unreadable], request: Request) 
     dry, held = replace(request, dry_run=True), list[dict[str, Any]]()
     for file in files:
         try:
-            summary = load(settings().owner_conninfo, crime_sources.readable(file), dry)
+            summary = load(settings().owner_conninfo, readable(file), dry)
         except FileError:
             echo(
                 printable(f"--replace is ignored, because {file.name} cannot be loaded."), err=True
@@ -201,7 +201,7 @@ def _load_each(files: Sequence[Source | Unreadable], request: Request) -> tuple[
     failures: list[str] = []
     for file in files:
         try:
-            source = crime_sources.readable(file)
+            source = readable(file)
             summary = load(settings().owner_conninfo, source, request, refreshes_risk=False)
         except FileError as error:
             echo(printable(str(error)), err=True)

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from ops.loading.files.errors import FileError
-from ops.loading.files.headings import plain
+from ops.loading.files.headings import fused, plain
 from ops.shared.errors import OperatorError
 
 LON_LAT = 4326
@@ -66,10 +66,11 @@ class Format:
 
         If two columns have the same name, the first is used.
         """
-        alike = {plain(name): place for place, name in reversed([*enumerate(header, 1)])}
-        exact = {name.strip(): place for place, name in reversed([*enumerate(header, 1)])}
+        places = [*enumerate(header, 1)][::-1]
+        alike = {fused(name): place for place, name in places}
+        exact = {name.strip(): place for place, name in places}
         found = {
-            role: exact.get(column.strip(), alike.get(plain(column)))
+            role: exact.get(column.strip(), alike.get(fused(column)))
             for role, column in self._names(header).items()
         }
         return {role: place for role, place in found.items() if place is not None}
@@ -104,6 +105,27 @@ class Format:
         found, names = self.positions(header), self._names(header)
         needed = names if self.name is FormatName.MAPPED else _NEEDED
         return list(dict.fromkeys(names[role] for role in needed if role not in found))
+
+    def refusal(
+        self, header: Sequence[str], sample: Sequence[Sequence[str]], *, is_one_of_many: bool
+    ) -> FileError:
+        """Name the missing columns if the operator chose this format. Otherwise allow a guess."""
+        if is_one_of_many:
+            return UnknownFormatError(header, sample)
+        names = ", ".join(name for name in header if name.strip())[:300]
+        missing = self.missing(header)
+        near = [
+            match
+            for column in missing
+            for match in difflib.get_close_matches(plain(column), map(plain, header), n=1)
+        ]
+        alike = ", ".join(name for name in header if plain(name) in near)
+        lacks_only_kinds = missing == [self.columns.get("category")] and not alike
+        return FileError(
+            f"has no column {', '.join(missing)}; its header is {names}"
+            + (f". Did you mean {alike}?" if alike else "")
+            + (f"; {ONE_KIND_HINT}" if lacks_only_kinds else "")
+        )
 
 
 POLICE_UK = Format(
@@ -180,26 +202,3 @@ def wanted(name: FormatName, mapping: str | None, source: str | None) -> tuple[F
         raise OperatorError("--format mapped needs --map, which names the file's columns")
     known = [one for one in _PUBLISHED if name in (FormatName.AUTO, one.name)]
     return tuple(one if source is None else replace(one, publisher=source) for one in known)
-
-
-def choose(formats: Sequence[Format], header: Sequence[str]) -> Format:
-    """Return the first format that matches the header. Raises FileError if none does."""
-    for one in formats:
-        if not one.missing(header):
-            return one
-    if len(formats) > 1:
-        raise UnknownFormatError(header)
-    names = ", ".join(name for name in header if name.strip())[:300]
-    missing = formats[0].missing(header)
-    near = [
-        match
-        for column in missing
-        for match in difflib.get_close_matches(plain(column), map(plain, header), n=1)
-    ]
-    alike = ", ".join(name for name in header if plain(name) in near)
-    lacks_only_kinds = missing == [formats[0].columns.get("category")] and not alike
-    raise FileError(
-        f"has no column {', '.join(missing)}; its header is {names}"
-        + (f". Did you mean {alike}?" if alike else "")
-        + (f"; {ONE_KIND_HINT}" if lacks_only_kinds else "")
-    )

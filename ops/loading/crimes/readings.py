@@ -11,11 +11,12 @@ from psycopg.rows import class_row
 from psycopg.types.json import Jsonb
 
 from ops.loading.crimes import guessing
-from ops.loading.crimes.formats import Format, UnknownFormatError, choose, mapped
+from ops.loading.crimes.formats import Format, UnknownFormatError, mapped
 from ops.loading.files import contents
 from ops.loading.files.errors import FileError
 from ops.loading.files.gis import Source
 from ops.loading.files.headings import plain
+from ops.loading.files.layouts import choose
 
 _COMMON_NAMES = {"id", "x", "y", "lon", "lng", "long", "longitude", "lat", "latitude"}
 _REMEMBER = """

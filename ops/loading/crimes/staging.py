@@ -7,10 +7,11 @@ from functools import partial
 import psycopg
 
 from ops.loading.crimes.categories import FLAG, is_set, named_as_kinds
-from ops.loading.crimes.formats import Format, choose
+from ops.loading.crimes.formats import Format
 from ops.loading.files import contents, headings
 from ops.loading.files.errors import FileError
 from ops.loading.files.gis import Source
+from ops.loading.files.layouts import choose
 from ops.loading.importing import importing
 from ops.shared import maintenance
 from ops.shared.errors import OperatorError

@@ -16,6 +16,7 @@ from ops.loading.feeds import refresh as feeds
 from ops.loading.feeds.refresh import Feed
 from ops.loading.files.decoding import Encoding
 from ops.loading.files.headings import words
+from ops.loading.files.layouts import choose
 from ops.shared import maintenance
 from ops.shared.console import AsJson, Yes, confirm, printable, show
 from ops.shared.errors import OperatorError
@@ -183,7 +184,7 @@ def _examine(client: web.Web, entry: catalogue.Entry) -> str:
     if not offer.tables:
         return "the file exists; its columns were not checked"
     table = offer.tables[0]
-    formats.choose(formats.wanted(FormatName.AUTO, entry.columns, entry.source), table.columns)
+    choose(formats.wanted(FormatName.AUTO, entry.columns, entry.source), table.columns)
     if table.count is None:
         return "the portal answers"
     with sources.understood(entry.url):

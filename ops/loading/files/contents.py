@@ -1,4 +1,4 @@
-"""Read crime files: text, workbooks and GIS files, compressed or not."""
+"""Read the table in a text file, a workbook or a GIS file, compressed or not."""
 
 import bz2
 import errno
@@ -14,9 +14,9 @@ from itertools import chain, islice, takewhile
 from pathlib import Path
 from typing import IO, BinaryIO, cast
 
-from ops.loading.crimes.formats import Format, choose
 from ops.loading.files import decoding, gis, kinds, text, workbooks
 from ops.loading.files.errors import FileError
+from ops.loading.files.layouts import Layout, choose
 from ops.loading.files.tables import SAMPLE_ROWS, Row, find_header, table
 
 Source = gis.Source
@@ -72,14 +72,14 @@ def digest(path: Source) -> str:
 def rows(
     path: Source,
     stream: IO[bytes],
-    formats: Sequence[Format],
+    layouts: Sequence[Layout],
     encoding: str | None = None,
 ) -> Generator[Row]:
     """Yield the header and then each row, as (line number, fields).
 
     A row that spans several lines has the number of its last line. Titles and blank rows are
     skipped; see `tables.table`. Raises FileError if the file is not a table, has no header that
-    matches one of `formats`, or is truncated.
+    matches one of `layouts`, or is truncated.
     """
     most = most_unpacked(size(path))
     with naming_damage(path.name), _naming_errors(path.name):
@@ -88,17 +88,17 @@ def rows(
         plain.seek(0)
         if kind:
             with closing(gis.rows(path, plain, kind, most, encoding)) as features:
-                yield from table(features, formats)
+                yield from table(features, layouts)
         elif workbooks.is_workbook(plain, most):
-            found = table(_sheet(plain, formats), formats)
+            found = table(_sheet(plain, layouts), layouts)
             line, header = next(found)
             yield line, header
-            time = choose(formats, header).positions(header)["time"] - 1
+            time = choose(layouts, header).positions(header).get("time")
             # Cells cannot shift as fields do, so one beyond the header does not spoil its row.
             cut = ((line, fields[: len(header)]) for line, fields in found)
-            yield from workbooks.without_half_dates(cut, time)
+            yield from workbooks.without_half_dates(cut, time - 1) if time else cut
         else:
-            yield from table(text.rows(plain, formats, most, encoding), formats)
+            yield from table(text.rows(plain, layouts, most, encoding), layouts)
 
 
 def needs_encoding(path: Source) -> bool:
@@ -138,8 +138,8 @@ def unpacked(stream: IO[bytes]) -> IO[bytes]:
     return stream
 
 
-def _sheet(stream: IO[bytes], formats: Sequence[Format]) -> Iterator[Row]:
-    """Return the rows of the workbook's sheet whose header matches one of `formats`.
+def _sheet(stream: IO[bytes], layouts: Sequence[Layout]) -> Iterator[Row]:
+    """Return the rows of the workbook's sheet whose header matches one of `layouts`.
 
     If no sheet matches, use the sheet with the most filled cells in its first rows. If several
     match, raise FileError.
@@ -151,7 +151,7 @@ def _sheet(stream: IO[bytes], formats: Sequence[Format]) -> Iterator[Row]:
         top = list(islice(sheet, SAMPLE_ROWS))
         if (cells := sum(bool(cell) for _, row in top for cell in row)) > most_cells:
             fullest, most_cells = chain(top, sheet), cells
-        if find_header(top, formats) is not None:
+        if find_header(top, layouts) is not None:
             found[name] = chain(top, sheet)
     if len(found) > 1:
         raise FileError(f"has the header on several sheets ({', '.join(found)}): save each as CSV")

@@ -20,6 +20,12 @@ def plain(name: str) -> str:
     return " ".join(seen.split()).casefold()
 
 
+@lru_cache(maxsize=4096)
+def fused(name: str) -> str:
+    """Return what the spellings `Case Number`, `CASE_NUMBER` and `CaseNumber` have in common."""
+    return re.sub(r"[ .-]", "", plain(name))
+
+
 def words(name: str) -> str:
     """Split a column's name into plain words: `OccurDate_1` becomes `occur date 1`."""
     letters = unicodedata.normalize("NFKD", name)

@@ -1,4 +1,4 @@
-"""The limit on an area file's points, which applies before its shapes are built."""
+"""The limit on a file's points, which applies before its shapes are built."""
 
 import json
 from typing import Any

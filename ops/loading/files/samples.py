@@ -1,4 +1,4 @@
-"""Sampled columns of a crime file, with the database's interpretation of their values."""
+"""Sampled columns of a file, with the database's interpretation of their values."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Read the shapes of a boundary file, and their values."""
+"""Read the shapes of a GIS file, and their values."""
 
 import io
 import re
@@ -24,10 +24,7 @@ _MARKS = {
 }
 # The prefix forces the driver, because GDAL's other JSON drivers may open further files.
 _DRIVERS = {gis.GEOJSON: "GeoJSON:", _TOPOJSON: "TopoJSON:", _ARCGIS: "ESRIJSON:"}
-_SUFFIXES = [
-    re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
-    for suffixes in ("geojson|shp|gpkg|zip", "kml|kmz|topojson|json")
-]
+_MAPS = sources.Sought("map of areas", ("geojson|shp|gpkg|zip", "kml|kmz|topojson|json"))
 
 
 class Wanted(NamedTuple):
@@ -55,10 +52,7 @@ class Layer:
 
 def find(path: Path, layer: str | None) -> gis.Source:
     """Return the file to read, which may be one of several in a folder or an archive."""
-    try:
-        found, _ = sources.find([path], _SUFFIXES)
-    except FileError as error:
-        raise FileError(str(error).replace("no crime file", "no map of areas")) from None
+    found = [sources.readable(each) for each in sources.survey([path], _MAPS)]
     if len(found) > 1:
         found = [each for each in found if kind_of(each)] or found[:1]
     return choose(path, found, layer)

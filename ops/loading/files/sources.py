@@ -1,4 +1,4 @@
-"""Find the crime files at the given paths, including those in folders and ZIP archives."""
+"""Find the files to import at the given paths, including those in folders and ZIP archives."""
 
 import re
 import sys
@@ -14,19 +14,18 @@ from ops.loading.files.contents import most_unpacked, naming_damage
 from ops.loading.files.errors import FileError
 from ops.loading.files.gis import Source, companions
 
-_TABLES = re.compile(
-    r"\.(csv|tsv|tab|xls[xmb]?|ods|geojson|shp|gpkg|zip)(\.(gz|bz2|xz))?$", re.IGNORECASE
-)
-# .txt files are imported only if the folder or archive has no other table. Next to a table, a .txt
-# file is usually documentation.
-_TEXTS = re.compile(r"\.txt(\.(gz|bz2|xz))?$", re.IGNORECASE)
-# Files to skip: downloads from data.police.uk also hold outcomes and stop-and-search records.
-_NOT_CRIMES = re.compile(r"\d{4}-\d\d-.+-(outcomes|stop-and-search)\.csv", re.IGNORECASE)
 _METHODS = {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA}
 _ENCRYPTED = 1
 
-Suffixes = Sequence[re.Pattern[str]]
-"""Patterns of file names. In a folder or archive, the first one that matches any file is used."""
+
+@dataclass(frozen=True)
+class Sought:
+    """The files that a command takes from a folder or an archive."""
+
+    noun: str
+    """What an error calls such a file."""
+    suffixes: Sequence[str]
+    """Patterns such as `csv|tsv`. The first one that matches any file is used."""
 
 
 @dataclass(frozen=True)
@@ -37,30 +36,9 @@ class Unreadable:
     error: FileError
 
 
-def find(
-    paths: Sequence[Path], suffixes: Suffixes = (_TABLES, _TEXTS)
-) -> tuple[list[Source], list[str]]:
-    """Return the result of `survey`, but raise FileError if anything in it is unreadable."""
-    found, left_out = survey(paths, suffixes)
-    return [readable(file) for file in found], left_out
-
-
-def survey(
-    paths: Sequence[Path], suffixes: Suffixes = (_TABLES, _TEXTS)
-) -> tuple[list[Source | Unreadable], list[str]]:
-    """Return the files to import, and the names of those that are skipped.
-
-    Files keep the order given, and are sorted by name within a folder or archive. Raises FileError
-    if all of them are skipped.
-    """
-    found = list(dict.fromkeys(file for path in paths for file in _files_of(path, suffixes)))
-    if len(found) == 1:
-        return found, []
-    crimes = [file for file in found if not _NOT_CRIMES.fullmatch(file.name)]
-    left_out = [file.name for file in found if _NOT_CRIMES.fullmatch(file.name)]
-    if not crimes:
-        raise FileError(f"there are no street crimes in {', '.join(left_out)[:300]}")
-    return crimes, left_out
+def survey(paths: Sequence[Path], sought: Sought) -> list[Source | Unreadable]:
+    """Return the files in the order given, and sorted by name within a folder or archive."""
+    return list(dict.fromkeys(file for path in paths for file in _files_of(path, sought)))
 
 
 def readable(file: Source | Unreadable) -> Source:
@@ -70,26 +48,26 @@ def readable(file: Source | Unreadable) -> Source:
     return file
 
 
-def _files_of(path: Path, suffixes: Suffixes) -> Iterator[Source | Unreadable]:
+def _files_of(path: Path, sought: Sought) -> Iterator[Source | Unreadable]:
     try:
         with naming_damage(path.name):
             if path.is_dir():
                 files = (each for each in listings.below(path, "*") if each.is_file())
                 inside = {str(each.relative_to(path)): each for each in files}
-                for name in _crime_file_names(inside, path.name, suffixes):
-                    yield from _files_of(inside[name], suffixes)
+                for name in _sought_names(inside, path.name, sought):
+                    yield from _files_of(inside[name], sought)
             elif _is_archive(path):
-                yield from _members(path, suffixes)
+                yield from _members(path, sought)
             else:
                 yield path
     except FileError as error:
         yield Unreadable(path.name, error)
 
 
-def _members(path: Path, suffixes: Suffixes) -> Iterator[Source | Unreadable]:
+def _members(path: Path, sought: Sought) -> Iterator[Source | Unreadable]:
     archive = zipfile.ZipFile(path)
     names = [name for name in archive.namelist() if not name.endswith("/")]
-    for name in _crime_file_names(names, path.name, suffixes):
+    for name in _sought_names(names, path.name, sought):
         member = zipfile.Path(archive, name)
         try:
             for part in (member, *companions(member).values()):
@@ -107,19 +85,21 @@ def _is_archive(path: Path) -> bool:
         return is_packed and not workbooks.is_workbook(stream, sys.maxsize)
 
 
-def _crime_file_names(names: Iterable[str], holder: str, suffixes: Suffixes) -> list[str]:
-    """Return the file names that may be crime files, sorted so that "2" comes before "10".
+def _sought_names(names: Iterable[str], holder: str, sought: Sought) -> list[str]:
+    """Return the names of the sought files, sorted so that "2" comes before "10".
 
     Hidden files are skipped. If there is only one file, it is returned whatever its suffix. Raises
     FileError if there is no candidate.
     """
     seen = [name for name in names if not re.search(r"(^|[/\\])(\.|__MACOSX)", name)]
-    for kind in suffixes:
+    for suffixes in sought.suffixes:
+        kind = re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
         if tables := list(filter(kind.search, seen)):
             return sorted(tables, key=_natural_sort_key)
     if len(seen) == 1:
         return seen
-    raise FileError(f"{holder} holds no crime file; it has {', '.join(seen)[:300] or 'no files'}")
+    found = ", ".join(seen)[:300] or "no files"
+    raise FileError(f"{holder} holds no {sought.noun}; it has {found}")
 
 
 def _natural_sort_key(name: str) -> list[tuple[int, str]]:

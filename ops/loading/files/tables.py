@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 
-from ops.loading.crimes.formats import Format, UnknownFormatError, choose
 from ops.loading.files.errors import FileError
 from ops.loading.files.headings import plain
+from ops.loading.files.layouts import Layout, choose
 
 Row = tuple[int, list[str]]
 """A row as (line number, fields). A row that spans several lines has the number of its last line.
@@ -22,17 +22,24 @@ _VALUE = re.compile(r"\s*-?\d[\d.,:/ -]*")
 _WORD = re.compile(r"\w+")
 
 
-def find_header(rows: Sequence[Row], formats: Sequence[Format]) -> int | None:
-    """Return the index of the first row that matches the header of one of `formats`, or None."""
+class NoRowsError(FileError):
+    """A table has only its header."""
+
+    def __init__(self) -> None:
+        super().__init__("holds a header and no rows")
+
+
+def find_header(rows: Sequence[Row], layouts: Sequence[Layout]) -> int | None:
+    """Return the index of the first row that matches the header of one of `layouts`, or None."""
     for place, (_, fields) in enumerate(rows):
         if sum(map(bool, fields)) > MOST_COLUMNS:
             continue
-        if len(fields) > 1 and any(not one.missing(fields) for one in formats):
+        if any(not one.missing(fields) for one in layouts):
             return place
     return None
 
 
-def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
+def table(rows: Iterator[Row], layouts: Sequence[Layout]) -> Iterator[Row]:
     """Yield the header, and then each data row.
 
     Titles, blank rows, repeated headers and empty trailing columns are skipped. A row with more or
@@ -40,9 +47,9 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
     row, or if the last row is truncated.
     """
     top = list(islice(rows, SAMPLE_ROWS))
-    place = find_header(top, formats)
+    place = find_header(top, layouts)
     if place is None:
-        raise _no_header(top, rows, formats)
+        raise _no_header(top, rows, layouts)
     line, header = top[place]
     sample = [fields for _, fields in top[place + 1 :] if any(fields)]
     # True if the file is double-spaced, with a blank row after each row.
@@ -51,8 +58,9 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
     header = header[:width] + [""] * (width - len(header))
     yield line, header
 
-    positions = choose(formats, header).positions(header)
-    time, reach = positions["time"] - 1, max(positions.values())
+    positions = choose(layouts, header).positions(header)
+    reach = max(positions.values())
+    key = positions.get("time", reach) - 1
     names = {plain(name) for name in header}
     special = {"", *header, *map(str.lower, header), *map(str.upper, header)}
     count = 0
@@ -62,7 +70,7 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
     for line, fields in chain(top[place + 1 :], rows):
         if full > width and len(fields) == full and not any(fields[width:]):
             del fields[width:]
-        if len(fields) == width and fields[time] not in special:
+        if len(fields) == width and fields[key] not in special:
             short = None
         elif not any(field.strip() for field in fields):
             is_after_gap = not is_spaced
@@ -92,7 +100,7 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
             "again"
         )
     if count == 0:
-        raise FileError("holds a header and no rows")
+        raise NoRowsError
 
 
 def _widths(header: list[str], sample: list[list[str]]) -> tuple[int, int]:
@@ -122,7 +130,7 @@ def _is_note(fields: list[str], sample: list[list[str]]) -> bool:
     return 0 < len(usual) < 5 and not any(one.startswith(shape(fields[0])) for one in usual)
 
 
-def _no_header(top: Sequence[Row], rest: Iterator[Row], formats: Sequence[Format]) -> FileError:
+def _no_header(top: Sequence[Row], rest: Iterator[Row], layouts: Sequence[Layout]) -> FileError:
     filled = [sum(map(bool, map(str.strip, fields))) for _, fields in top]
     if not any(filled):
         return FileError("is empty")
@@ -140,16 +148,10 @@ def _no_header(top: Sequence[Row], rest: Iterator[Row], formats: Sequence[Format
             f"has no header: line {line} is {', '.join(fields)[:200]}. "
             "Write the names of its columns above it"
         )
-    try:
-        choose(formats, fields)
-    except UnknownFormatError:
-        sample = _sample(chain(top[place + 1 :], rest), fields)
-        if not sample:
-            return FileError("holds a header and no rows")
-        return UnknownFormatError(fields, sample)
-    except FileError as error:
-        return error
-    raise AssertionError("this row is a header")
+    sample = _sample(chain(top[place + 1 :], rest), fields)
+    if not sample and len(layouts) > 1:
+        return NoRowsError()
+    return layouts[0].refusal(fields, sample, is_one_of_many=len(layouts) > 1)
 
 
 def _sample(rows: Iterator[Row], header: list[str]) -> list[list[str]]:

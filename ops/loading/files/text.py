@@ -9,14 +9,15 @@ from functools import partial
 from itertools import chain, islice
 from typing import IO
 
-from ops.loading.crimes.formats import Format
 from ops.loading.files import decoding, kinds
 from ops.loading.files.errors import FileError
+from ops.loading.files.layouts import Layout
 from ops.loading.files.tables import SAMPLE_ROWS, Row, find_header
 
 _SEPARATORS = ",;\t|"
 # Matches a first line such as `sep=;`, which tells Excel the separator.
 _SEPARATOR_LINE = re.compile(r'\s*"?sep=([^\r\n])', re.IGNORECASE)
+_COORDINATE = re.compile(r"\d[.,]\d{3}")
 _MARKS = "\ufeffï»¿"  # A byte order mark, and the same bytes misread as Windows-1252.
 
 # Raise the limit, because a field with a polygon can exceed the default of 131,072 characters.
@@ -24,7 +25,7 @@ csv.field_size_limit(decoding.LONGEST_LINE)
 
 
 def rows(
-    stream: IO[bytes], formats: Sequence[Format], most: int, encoding: str | None = None
+    stream: IO[bytes], layouts: Sequence[Layout], most: int, encoding: str | None = None
 ) -> Iterator[Row]:
     """Yield every row, including blank ones.
 
@@ -37,7 +38,7 @@ def rows(
     with closing(decoding.lines(stream, encoding)) as decoded:
         lines = _checked(decoded, stream, most)
         sample = list(islice(lines, SAMPLE_ROWS))
-        separator = _separator(sample, formats)
+        separator = _separator(sample, layouts)
         if separator is None:
             if kind := kinds.of_text("".join(sample[:20])):
                 raise FileError(kind)
@@ -62,12 +63,12 @@ def _checked(lines: Iterable[str], stream: IO[bytes], most: int) -> Iterator[str
         yield line if line[0] not in _MARKS else line.lstrip("\ufeff").removeprefix(_MARKS[1:])
 
 
-def _separator(sample: list[str], formats: Sequence[Format]) -> str | None:
-    """Return the separator that splits some line into the header of one of `formats`, or None."""
+def _separator(sample: list[str], layouts: Sequence[Layout]) -> str | None:
+    """Return the separator that splits some line into the header of one of `layouts`, or None."""
     said = _SEPARATOR_LINE.match(sample[0]) if sample else None
     for separator in (said[1] if said else "") + _SEPARATORS:
         top = list(_rows(sample, separator, is_strict=False))
-        if find_header(top, formats) is not None:
+        if find_header(top, layouts) is not None:
             return separator
     return None
 
@@ -75,13 +76,17 @@ def _separator(sample: list[str], formats: Sequence[Format]) -> str | None:
 def _likely_separator(sample: list[str]) -> str:
     """Guess the separator, preferring one that splits many lines into equally many fields.
 
-    The score of a separator grows with both the number of such lines and their number of fields. A
+    The score of a separator grows with both the number of such lines and their number of fields.
+    But one that splits a header too comes first, because a column of shapes has many commas. A
     first line such as `sep=;` overrides the guess.
     """
 
-    def fields_in_equal_rows(separator: str) -> int:
-        widths = Counter(len(fields) for _, fields in _rows(sample, separator, is_strict=False))
-        return max(((width - 1) * count for width, count in widths.items()), default=0)
+    def fields_in_equal_rows(separator: str) -> tuple[bool, int]:
+        split = [fields for _, fields in _rows(sample, separator, is_strict=False) if fields[1:]]
+        headed = {len(fields) for fields in split if not any(map(_COORDINATE.search, fields))}
+        widths = Counter(map(len, split)).items()
+        scores = ((width in headed and count > 1, (width - 1) * count) for width, count in widths)
+        return max(scores, default=(False, 0))
 
     said = _SEPARATOR_LINE.match(sample[0]) if sample else None
     return said[1] if said else max(_SEPARATORS, key=fields_in_equal_rows)

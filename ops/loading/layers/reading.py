@@ -13,10 +13,7 @@ from ops.loading.files.shapes import Layer
 
 KINDS = "GeoJSON, CSV, a shapefile or a GeoPackage"
 _ANY_SHAPES = reading.Wanted(("",), 1_000_000, "shapes", "holds no shapes")
-_SUFFIXES = [
-    re.compile(rf"\.({suffixes})(\.(gz|bz2|xz))?$", re.IGNORECASE)
-    for suffixes in ("geojson|shp|gpkg", "csv|tsv|json")
-]
+_LAYERS = sources.Sought("layer", ("geojson|shp|gpkg", "csv|tsv|json"))
 _WKT = re.compile(r"\s*(MULTI)?(POINT|LINESTRING|POLYGON)\b", re.IGNORECASE)
 
 
@@ -30,10 +27,7 @@ class Positions(NamedTuple):
 
 def find(path: Path, layer: str | None) -> gis.Source:
     """Return the file to read, which may be one of several in a folder or an archive."""
-    try:
-        found, _ = sources.find([path], _SUFFIXES)
-    except FileError as error:
-        raise FileError(str(error).replace("no crime file", "no layer")) from None
+    found = [sources.readable(each) for each in sources.survey([path], _LAYERS)]
     return reading.choose(path, found, layer)
 
 

@@ -44,7 +44,13 @@ def row(number: int, status: str, kind: str = "Robbery") -> str:
 
 @pytest.mark.parametrize(
     ("heading", "closed", "unfounded"),
-    [("Case Disposition", "Closed", "UNFOUNDED"), ("situação", "Arquivado", "Infundada")],
+    [
+        ("Case Disposition", "Closed", "UNFOUNDED"),
+        ("CaseDisposition", "Closed", "UNFOUNDED"),
+        ("FINAL_DISPO", "Closed", "UNFOUNDED"),
+        ("isUnfounded", "N", "Y"),
+        ("situação", "Arquivado", "Infundada"),
+    ],
 )
 def test_they_are_left_out_and_counted(
     town: Town, heading: str, closed: str, unfounded: str

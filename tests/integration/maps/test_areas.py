@@ -17,7 +17,7 @@ import pytest
 import shapely
 
 from common.system.paths import REPOSITORY
-from ops.loading.files import shapes as reading
+from ops.loading.files import shapes as shape_files
 from ops.loading.files.errors import FileError
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.shared import shared
@@ -260,7 +260,7 @@ def shared_holes():
 def test_repeated_points_are_counted_before_they_are_built(tmp_path, name, text):
     (path := tmp_path / name).write_text(text())
     with pytest.raises(FileError, match="more than 10,000,000 points"):
-        reading.read(path, None, None)
+        shape_files.read(path, None, None)
 
 
 @pytest.mark.parametrize("levels", [900, 100_000])

@@ -2,7 +2,8 @@
 
 import pytest
 
-from ops.loading.crimes.formats import DC_MPD, POLICE_UK, FormatName, choose, mapped, wanted
+from ops.loading.crimes.formats import DC_MPD, POLICE_UK, FormatName, mapped, wanted
+from ops.loading.files.layouts import choose
 from ops.shared.errors import OperatorError
 
 POLICE_HEADER = [

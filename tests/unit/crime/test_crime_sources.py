@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from ops.loading.crimes.formats import FormatName, wanted
+from ops.loading.crimes.sources import find
 from ops.loading.files import contents
-from ops.loading.files.sources import find
 from ops.shared.errors import OperatorError
 
 STREET = (

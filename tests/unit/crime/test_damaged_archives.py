@@ -11,9 +11,11 @@ from pathlib import Path
 
 import pytest
 
+from ops.loading.crimes import sources
 from ops.loading.crimes.formats import FormatName, wanted
-from ops.loading.files import contents, sources
+from ops.loading.files import contents
 from ops.loading.files.errors import FileError
+from ops.loading.files.sources import readable
 
 FORMATS = wanted(FormatName.AUTO, "time=time,lon=lon,lat=lat,category=kind", "test")
 TABLE = b"time,lon,lat,kind\n" + b"2024-05-01 21:00,7.4,43.7,Robbery\n" * 5
@@ -37,7 +39,7 @@ PACKERS = {
 def refusal(path: Path) -> FileError | None:
     [found], _ = sources.survey([path])
     try:
-        source = sources.readable(found)
+        source = readable(found)
         contents.digest(source)
         with source.open("rb") as stream:
             list(contents.rows(source, stream, FORMATS))

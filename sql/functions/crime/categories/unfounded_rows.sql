@@ -4,16 +4,17 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 as $$
 declare
-    v_of_status constant text := '(?x) stat(us|ut) | \mdisp(o|\M) | outcome | clearance | resol | result | closure
-        | finding | estado | situac | desfecho | conclus | (\m|_)(etat|suite|issue) | ergebnis | stand\M | ausgang
+    v_of_status constant text := '(?x) stat(us|ut) | dispo | \mdisp\M | outcome | clearance | resol | result | closure
+        | finding | estado | situac | desfecho | conclus | \m(etat|suite|issue) | ergebnis | stand\M | ausgang
         | erledigung | स्थिति | परिणाम | निपटान | निस्तारण';
     v_column record;
     v_values text[];
 begin
     for v_column in
-        select h.nth, core.says_unfounded(h.name) as is_flag
+        select h.nth, core.says_unfounded(w.words) as is_flag
         from unnest(p_load.header) with ordinality as h (name, nth)
-        where core.plain_crime_name(h.name) ~ v_of_status or core.says_unfounded(h.name)
+        cross join lateral core.spaced_words(h.name) as w (words)
+        where core.plain_crime_name(w.words) ~ v_of_status or core.says_unfounded(w.words)
     loop
         v_values := array(
             select d.status
