@@ -23,7 +23,7 @@ select f.feature_id as id, f.name,
     round(st_x(p)::numeric, 6)::float8 as lon, round(st_y(p)::numeric, 6)::float8 as lat,
     f.level, to_char(f.starts_at at time zone c.time_zone, 'YYYY-MM-DD HH24:MI') as starts_at,
     to_char(f.ends_at at time zone c.time_zone, 'YYYY-MM-DD HH24:MI') as ends_at,
-    f.opening_hours, f.is_matched
+    f.closed_hours, f.opening_hours, f.is_matched
 from core.local_features as f
 inner join core.local_layers as l using (layer_id)
 inner join core.cities as c using (city_id)

@@ -82,7 +82,7 @@ def rows(
     matches one of `layouts`, or is truncated.
     """
     most = most_unpacked(size(path))
-    with naming_damage(path.name), _naming_errors(path.name):
+    with naming_damage(path.name), naming_errors(path.name):
         plain = unpacked(stream)
         kind = gis.kind_of(plain.read(kinds.HEAD))
         plain.seek(0)
@@ -120,7 +120,8 @@ def needs_encoding(path: Source) -> bool:
 
 
 @contextmanager
-def _naming_errors(name: str) -> Iterator[None]:
+def naming_errors(name: str) -> Iterator[None]:
+    """Put the file's name before the text of a FileError."""
     try:
         yield
     except FileError as error:

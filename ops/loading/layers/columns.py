@@ -1,127 +1,120 @@
-"""Find the columns that hold the names, times, levels and hours of a layer's features."""
+"""Find the names, times, levels and hours of a layer's features, in columns or in the options."""
 
+import difflib
 import re
-from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime
-from enum import StrEnum
+from collections.abc import Mapping
+from dataclasses import dataclass
 
 from ops.loading.files import headings
 from ops.loading.files.errors import FileError
-from ops.loading.layers.reading import named_column
+from ops.loading.files.samples import Column
+from ops.loading.layers.options import Kind, Options
+from ops.loading.layers.register import Register, heading_of, named_column
 
-
-class Kind(StrEnum):
-    """The kinds of core.local_layers."""
-
-    CLOSURES = "closures"
-    LAMPS = "lamps"
-    HELP = "help"
-
-
-class DateOrder(StrEnum):
-    """How to read a date such as 03/04/2027."""
-
-    DAY_FIRST = "day-first"
-    MONTH_FIRST = "month-first"
-
-
-_KEYS = {
-    Kind.CLOSURES: ("name", "starts_at", "ends_at", "level"),
-    Kind.LAMPS: ("name", "level"),
-    Kind.HELP: ("name", "opening_hours"),
+KEYS = {
+    Kind.CLOSURES: {
+        "name": "name",
+        "starts": "starts_at",
+        "ends": "ends_at",
+        "hours": "closed_hours",
+        "level": "level",
+    },
+    Kind.LAMPS: {"name": "name", "level": "level"},
+    Kind.HELP: {"name": "name", "hours": "opening_hours"},
 }
-_OF = "(date|valid|closed|closure|works?|proposed|planned)"
-_TIME = "(at|on|date|time|datetime|dt)"
+"""The options that a kind of layer takes, each with its key in ops.replace_layer."""
+_FOR_ALL = "all:"
+_OF = "(date|valid|closed|closure|works?|permit|proposed|planned|estimated|actual)"
+_TIME = "(at|on|da|dat|date|time|datetime|dt)"
 # Each key's headings without spaces, the likeliest first. A shapefile cuts them to ten letters.
 _HEADINGS = {
     "name": ("name", "title|label", "(site|place|facility)name", "descri(ption|ptio)?"),
-    "starts_at": (f"{_OF}?(starts?|begins?){_TIME}?|{_OF}from|fromdate|datestart",),
-    "ends_at": (f"{_OF}?(ends?|finish){_TIME}?|{_OF}?until|{_OF}to|todate|dateend",),
+    "starts_at": (f"{_OF}?(starts?|begins?|effectived?){_TIME}?|{_OF}from|fromdate",),
+    "ends_at": (f"{_OF}?(ends?|finish|expir(y|es|ation)){_TIME}?|{_OF}?until|{_OF}to|todate",),
+    "closed_hours": ("(closed|closure|daily)hours",),
     "level": ("level",),
     "opening_hours": ("openingho(urs)?", "(open)?hours", "open(ing)?times?"),
 }
-_YEAR_LAST = re.compile(r"\s*(\d\d?)[-./](\d\d?)[-./](\d{4})\b(.*)")
-_YEAR_FIRST = re.compile(r"\s*\d{4}[-/]\d\d?[-/]\d")
-_ALWAYS = re.compile(r"(?i)(open )?(24 ?(h|hrs?|hours)( a day)?|24 ?x ?7|always)( open)?")
-_TIME_OPTIONS = {"starts_at": "--starts", "ends_at": "--ends"}
-_MILLISECONDS = re.compile(r"\d{12,13}")
 _LEVEL = re.compile(r"\s*([-+]?\d)?\s*")
 
 
-def choose(
-    columns: dict[str, list[str]], kind: Kind, given: Mapping[str, str | None]
-) -> dict[str, str]:
-    """Return the heading for each key of ops.replace_layer that the file has.
+@dataclass(frozen=True)
+class Origin:
+    """Where the features get one of their values: from columns, or else `value` for all."""
 
-    `given` has the headings that the operator has named. An empty one means "none".
-    """
-    joined = {name: headings.words(name).replace(" ", "") for name in columns}
+    headings: tuple[str, ...] = ()
+    value: str = ""
+
+    def __str__(self) -> str:
+        """Describe the origin for the summary."""
+        return f"in {'+'.join(self.headings)}" if self.headings else f'"{self.value}" for all'
+
+
+def has_clocks(column: Column) -> bool:
+    """Return whether a column holds times of day or spans of them, such as 7AM or 0700-1900."""
+    clock = r"(\d\d?([:h]\d\d(:\d\d)?( ?[ap]\.?m)?|(\.\d\d)? ?[ap]\.?m))\b"
+    if column.share(lambda value: value.day and not value.is_clock) > 0.3:
+        return False
+    if column.share(lambda value: len(value.text) < 50 and re.search(clock, value.text, re.I)):
+        return True
+    is_of_hours = re.search(r"time|hour|\bhrs?\b|hora|heure|zeit", column.words)
+    return bool(is_of_hours) and column.share(lambda value: re.search(r"\d", value.text)) > 0.5
+
+
+def choose(register: Register, sampled: Mapping[str, Column], given: Options) -> dict[str, Origin]:
+    """Return the origin of each option's value, if it has one. An empty option means "none"."""
     chosen = {}
-    for key in _KEYS[kind]:
-        if heading := given[key]:
-            chosen[key] = named_column(columns, heading)
-        elif heading is None:
-            fitting = (n for p in _HEADINGS[key] for n in columns if re.fullmatch(p, joined[n]))
-            if (first := next(fitting, None)) is not None:
-                chosen[key] = first
-    if kind is Kind.CLOSURES:
-        _check_unused_dates(columns, chosen, given)
+    for option, key in KEYS[Kind(str(given.kind))].items():
+        if (written := getattr(given, option)) and register.labels:
+            chosen[option] = _origin(register, option, written)
+        elif written is None and (heading := _found(register, sampled, key)):
+            chosen[option] = Origin((heading,))
     return chosen
 
 
-def _check_unused_dates(
-    columns: dict[str, list[str]], chosen: Mapping[str, str], given: Mapping[str, str | None]
-) -> None:
-    """Refuse to close ways for ever, or too early, if another column may have their times."""
-    unused = [
-        name
-        for name, texts in columns.items()
-        if name not in chosen.values()
-        and any(_YEAR_FIRST.match(text) or _YEAR_LAST.match(text) for text in texts)
-    ]
-    options = [o for key, o in _TIME_OPTIONS.items() if key not in chosen and given[key] is None]
-    if unused and options:
+def _origin(register: Register, option: str, written: str) -> Origin:
+    """Read an option as a heading, as headings joined by a plus, or else as a value."""
+    if written.startswith(_FOR_ALL):
+        return Origin(value=written.removeprefix(_FOR_ALL))
+    for parts in ([written], written.split("+")):
+        if all(found := [heading_of(register.columns, part) or "" for part in parts]):
+            return Origin(tuple(found))
+    if option != "name" and not re.match(r"[-\d]|(Mo|Tu|We|Th|Fr|Sa|Su)\b", written):
+        return Origin(tuple(named_column(register.columns, part) for part in written.split("+")))
+    known = {headings.fused(name): name for name in register.columns}
+    if alike := difflib.get_close_matches(headings.fused(written), known, n=1, cutoff=0.8):
         raise FileError(
-            f"has dates in {', '.join(unused)[:200]}: name the closures' times with "
-            f"{' and '.join(options)}, or none with {options[-1]} ''"
+            f"has no column {written}. Did you mean {known[alike[0]]}? To give this value to "
+            f"all rows, write --{option} '{_FOR_ALL}{written}'"
         )
+    return Origin(value=written)
 
 
-def values(
-    columns: dict[str, list[str]], chosen: Mapping[str, str], order: DateOrder | None
-) -> dict[str, list[str]]:
-    """Return the texts of each key, in the forms that ops.replace_layer reads."""
-    found = {key: columns[heading] for key, heading in chosen.items()}
-    for level in found.get("level", ()):
+def _found(register: Register, sampled: Mapping[str, Column], key: str) -> str | None:
+    """Return the column whose heading fits a key, or None if none does or several dates do."""
+    for pattern in _HEADINGS[key]:
+        fitting = [name for name in sampled if re.fullmatch(pattern, headings.fused(name))]
+        if key in ("starts_at", "ends_at"):
+            dates = [name for name in fitting if not has_clocks(sampled[name])]
+            is_clear = all(register.columns[name] == register.columns[dates[0]] for name in dates)
+            return dates[0] if dates and is_clear else None
+        if fitting:
+            return fitting[0]
+    return None
+
+
+def values(register: Register, chosen: Mapping[str, Origin], kind: Kind) -> dict[str, list[str]]:
+    """Return each row's text for the keys of ops.replace_layer."""
+    found = {}
+    for option, origin in chosen.items():
+        rows = zip(*(register.columns[name] for name in origin.headings), strict=True)
+        joint = " to " if option == "hours" else " "
+        texts = [joint.join(filter(None, map(str.strip, fields))) for fields in rows]
+        found[KEYS[kind][option]] = texts or [origin.value] * len(register.labels)
+    for label, level in zip(register.labels, found.get("level", ()), strict=False):
         if not _LEVEL.fullmatch(level):
             raise FileError(
-                f"has the level {level[:40]} in {chosen['level']}, which is not -1, 0 or 1: name "
+                f"has the level {level[:40]} in {label.lower()}, which is not -1, 0 or 1: name "
                 "another column with --level, or none with --level ''"
             )
-    if hours := found.get("opening_hours"):
-        found["opening_hours"] = ["24/7" if _ALWAYS.fullmatch(h.strip()) else h for h in hours]
-    times = [key for key in _TIME_OPTIONS if key in found]
-    order = order or _date_order([time for key in times for time in found[key]])
-    return found | {key: [_year_first(time, order) for time in found[key]] for key in times}
-
-
-def _date_order(times: Sequence[str]) -> DateOrder | None:
-    """Return the order that a day after the 12th proves, or None if no date ends in its year."""
-    dates = [date for time in times if (date := _YEAR_LAST.match(time))]
-    if not dates:
-        return None
-    is_day_first = any(int(date[1]) > 12 for date in dates)
-    if is_day_first == any(int(date[2]) > 12 for date in dates):
-        raise FileError(
-            f"has dates such as {dates[0][0][:40]}, whose order is not clear: add "
-            "--dates day-first or --dates month-first"
-        )
-    return DateOrder.DAY_FIRST if is_day_first else DateOrder.MONTH_FIRST
-
-
-def _year_first(time: str, order: DateOrder | None) -> str:
-    if _MILLISECONDS.fullmatch(time):  # ArcGIS counts them since 1970.
-        return datetime.fromtimestamp(int(time) / 1000, UTC).isoformat()
-    if date := _YEAR_LAST.match(time):
-        return date.expand(r"\3-\2-\1\4" if order is DateOrder.DAY_FIRST else r"\3-\1-\2\4")
-    return time
+    return found

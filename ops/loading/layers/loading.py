@@ -11,33 +11,35 @@ from typer import Argument, Option, echo
 
 from common.settings import settings
 from ops.loading.city_names import city_id_of, stored_name
+from ops.loading.files import contents, gis
 from ops.loading.files.decoding import Encoding
 from ops.loading.files.errors import FileError
 from ops.loading.files.shapes import stem
 from ops.loading.importing import importing
 from ops.loading.layers import columns, reading, summary
-from ops.loading.layers.columns import DateOrder, Kind
+from ops.loading.layers.features import Feature, Selection, select
+from ops.loading.layers.options import DateOrder, Kind, Options
+from ops.loading.layers.register import Register
 from ops.loading.places.hours import PlaceHours
 from ops.loading.schedule import Clock
 from ops.shared import maintenance
-from ops.shared.console import DryRun, print_summary, printable
+from ops.shared.console import DryRun, Yes, confirm, print_summary, printable
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
-Feature = dict[str, Any]
+City = dict[str, Any]
 
 _CITIES = """
 select name, time_zone, st_xmin(walkable_bounds) as west, st_ymin(walkable_bounds) as south,
     st_xmax(walkable_bounds) as east, st_ymax(walkable_bounds) as north
 from core.cities where name = coalesce(%s, name) order by st_area(walkable_bounds), city_id
 """
-_OLD_FEATURES = """
-select coalesce(sum(features), 0)::integer from ops.layers where city = %s and layer = %s
-"""
+_LAYERS = "select layer, features::integer from ops.layers where city = %s order by layer"
+_REPLACE = "select * from ops.replace_layer(%s, %s, %s, %s, %s, %s)"
 
 
-def _column(holds: str) -> Any:
-    return Option(metavar="COLUMN", help=f"The column of {holds}.", rich_help_panel="Columns")
+def _column(holds: str, metavar: str = "COLUMN|VALUE") -> Any:
+    return Option(metavar=metavar, help=holds, rich_help_panel="Columns")
 
 
 def import_layer(
@@ -45,7 +47,9 @@ def import_layer(
         Path,
         Argument(exists=True, metavar="FILE", help=f"{reading.KINDS}, also in a ZIP archive."),
     ],
-    kind: Annotated[Kind, Option(help="What the file's features are.")],
+    kind: Annotated[
+        Kind | None, Option(help="What the file's features are. A new layer needs it.")
+    ] = None,
     city: Annotated[
         str | None, Option(help="The default is the city in which most features lie.")
     ] = None,
@@ -56,93 +60,111 @@ def import_layer(
             "The default is the name of the file, or of its layer in a GeoPackage."
         ),
     ] = None,
-    name: Annotated[str | None, _column("the features' names")] = None,
-    starts: Annotated[str | None, _column("the closures' starts")] = None,
-    ends: Annotated[str | None, _column("the closures' ends")] = None,
-    level: Annotated[str | None, _column("the levels: -1 below the ground, 1 above")] = None,
-    hours: Annotated[str | None, _column("the help points' opening hours")] = None,
-    lon: Annotated[str | None, _column("longitudes or eastings in a CSV file")] = None,
-    lat: Annotated[str | None, _column("latitudes or northings in a CSV file")] = None,
+    where: Annotated[
+        list[str] | None,
+        _column(
+            "Take only the rows with one of these values, or with != the others. A * stands for "
+            "any text. Repeat it for further columns.",
+            "COLUMN=VALUE,...",
+        ),
+    ] = None,
+    ignore: Annotated[
+        list[str] | None, _column("Do not ask about these columns.", "COLUMN,...")
+    ] = None,
+    name: Annotated[str | None, _column("The features' names.")] = None,
+    starts: Annotated[str | None, _column("The closures' starts, also as DATE+TIME.")] = None,
+    ends: Annotated[str | None, _column("The closures' ends, also as DATE+TIME.")] = None,
+    hours: Annotated[
+        str | None,
+        _column("When a closure applies each day, or a help point is open, also as FROM+UNTIL."),
+    ] = None,
+    level: Annotated[str | None, _column("The levels: -1 below the ground, 1 above.")] = None,
+    lon: Annotated[str | None, _column("The longitudes or eastings in a table.", "COLUMN")] = None,
+    lat: Annotated[str | None, _column("The latitudes or northings in a table.", "COLUMN")] = None,
     srid: Annotated[
         int | None, Option(help="The EPSG code of coordinates whose system the file omits.")
     ] = None,
     dates: Annotated[DateOrder | None, Option(help="How to read 03/04/2027.")] = None,
     encoding: Encoding = None,
     dry_run: DryRun = False,
+    yes: Yes = False,
 ) -> None:
     """Load closures, street lamps or help points as a layer of a city.
 
-    The features replace those of the layer of that name. Layers stay when the map is imported
-    again. Columns with usual headings are found without being named.
+    The features replace those of the layer of that name, which remembers the options of its last
+    import. Columns with usual headings are found without being named. An empty option, such as
+    --ends '', means "none".
     """
-    given = {"name": name, "starts_at": starts, "ends_at": ends}
-    given |= {"level": level, "opening_hours": hours}
+    given = Options(
+        kind=kind,
+        where=where or None,
+        ignore=ignore or None,
+        name=name,
+        starts=starts,
+        ends=ends,
+        hours=hours,
+        level=level,
+        dates=dates,
+        lon=lon,
+        lat=lat,
+        srid=srid,
+        encoding=encoding,
+    )
     source = reading.find(file, layer)
-    try:
-        with bar("Reading the features"):
-            found = reading.read(source, layer, encoding, reading.Positions(lon, lat, srid))
-        chosen = columns.choose(found.columns, kind, given)
-        features = _features(found.shapes, columns.values(found.columns, chosen, dates))
-    except FileError as error:
-        raise FileError(printable(f"{source.name} {error}")) from None
-    layer = printable(layer or found.name or stem(source)).strip()
-    with (
-        importing(settings().owner_conninfo) as connection,
-        connection.transaction(force_rollback=dry_run),
-        bar("Matching the features to the map"),
-    ):
-        place = _city(connection, city, found.shapes)
-        if kind is Kind.HELP:
-            _add_schedules(features, place)
-        [(replaced,)] = connection.execute(_OLD_FEATURES, [place["name"], layer])
-        stored = _replace(connection, place["name"], layer, kind, features)
-        notes = summary.notes(connection, place["name"], layer)
-    figures = {
-        "features": stored["features"],
-        "old features replaced": replaced,
-        "left out, as they have no position": len(found.shapes) - len(features),
-        "matched nothing": stored["unmatched"],
-    }
-    if kind is not Kind.HELP:
-        ways = "edges closed" if kind is Kind.CLOSURES else "edges lit by the city's layers"
-        figures[ways] = stored["ways"]
+    with importing(settings().owner_conninfo) as connection:
+        if city is not None:
+            city_id_of(connection, city := stored_name(connection, city))
+        options = given.with_those_of(connection, layer or stem(source), city)
+        try:
+            with bar("Reading the features"):
+                register = reading.read(connection, source, layer, options)
+                place = _city(connection, city, register)
+                called = printable(layer or register.name or stem(source)).strip()
+                # Only the file shows which layer of which city is meant.
+                if options != (options := given.with_those_of(connection, called, place["name"])):
+                    register = reading.read(connection, source, layer, options)
+                layers = dict(connection.execute(_LAYERS, [place["name"]]).fetchall())
+                _check_kind(options, called, place, layers)
+                selection = _selection(connection, source, register, options, place)
+        except FileError as error:
+            reminder = options.reminder()
+            raise FileError(printable(f"{error}\n{reminder}".strip())) from None
+        arguments = [place["name"], called, options.kind, selection.features, options.stored()]
+        try:
+            stored, notes = _replace(connection, arguments, may_close_much=dry_run, dry_run=dry_run)
+        except psycopg.errors.RestrictViolation as error:
+            confirm(f"{error.diag.message_primary} Load it?", yes)
+            stored, notes = _replace(connection, arguments, may_close_much=True, dry_run=False)
     rolled_back = " (dry run: rolled back)" if dry_run else ""
-    print_summary(f"{place['name']}, layer {layer}{rolled_back}", figures, None)
-    used = ", ".join(f"{key} in {heading}" for key, heading in chosen.items())
-    for note in (f"Columns read: {used or 'only the positions'}.", *notes):
+    figures = summary.figures(stored, layers.get(called), selection.left_out)
+    print_summary(f"{place['name']}, layer {called}{rolled_back}", figures, None)
+    for note in filter(None, (options.reminder(), *selection.notes, *notes)):
         echo(printable(note))
 
 
-def _features(shapes: Any, values: dict[str, list[str]]) -> list[Feature]:
-    """Return the argument of ops.replace_layer, without the features that have no position."""
-    import shapely
-
-    features = [
-        {"number_in_file": row + 1, "geom": wkb}
-        | {key: texts[row] for key, texts in values.items() if texts[row].strip()}
-        for row, (wkb, is_empty) in enumerate(
-            zip(shapely.to_wkb(shapes, hex=True), shapely.is_empty(shapes), strict=True)
-        )
-        if wkb and not is_empty
-    ]
-    if len(shapes) and not features:
-        raise FileError("has no feature with a position")
-    return features
+def _check_kind(options: Options, layer: str, city: City, layers: dict[str, int]) -> None:
+    """Raise OperatorError if the kind is not known, or does not take one of the options."""
+    if options.kind is None:
+        others = f", or replace one of {', '.join(layers)} with --layer" if layers else ""
+        kinds = "--kind closures, --kind lamps or --kind help"
+        raise OperatorError(printable(f"{city['name']} has no layer {layer}: add {kinds}{others}"))
+    taken = columns.KEYS[Kind(options.kind)]
+    for option in columns.KEYS[Kind.CLOSURES].keys() - taken.keys() - options.remembered:
+        if getattr(options, option):
+            raise OperatorError(f"a layer of the kind {options.kind} takes no --{option}")
 
 
-def _city(connection: psycopg.Connection, name: str | None, shapes: Any) -> dict[str, Any]:
+def _city(connection: psycopg.Connection, name: str | None, register: Register) -> City:
     """Return the named city, or else the one with the most shapes.
 
     Shapes with swapped axes count too, so that ops.replace_layer can name that mistake.
     """
     import shapely
 
-    if name is not None:
-        city_id_of(connection, name := stored_name(connection, name))
     cities = maintenance.rows(connection, _CITIES, [name])
-    x, y = shapely.get_coordinates(shapes).T
+    x, y = shapely.get_coordinates(register.shapes).T
 
-    def points_in(city: dict[str, Any]) -> int:
+    def points_in(city: City) -> int:
         box = shapely.box(city["west"], city["south"], city["east"], city["north"])
         return int((shapely.intersects_xy(box, x, y) | shapely.intersects_xy(box, y, x)).sum())
 
@@ -150,11 +172,27 @@ def _city(connection: psycopg.Connection, name: str | None, shapes: Any) -> dict
         raise OperatorError(
             "none of the features lies in an imported city: give --srid if the coordinates are "
             "not degrees, or else import its map first"
+            if len(x) or not cities
+            else "the file has no features that would show its city: name it with --city"
         )
     return max(cities, key=points_in)
 
 
-def _add_schedules(features: list[Feature], city: dict[str, Any]) -> None:
+def _selection(
+    connection: psycopg.Connection,
+    source: gis.Source,
+    register: Register,
+    options: Options,
+    city: City,
+) -> Selection:
+    with contents.naming_errors(source.name):
+        selection = select(connection, register, options)
+    if options.kind == Kind.HELP:
+        _add_schedules(selection.features, city)
+    return selection
+
+
+def _add_schedules(features: list[Feature], city: City) -> None:
     """Read the help points' hours with the map's calendar, which knows months and holidays."""
     centre = (city["west"] + city["east"]) / 2, (city["south"] + city["north"]) / 2
     clock = Clock(city["time_zone"], *centre, since=date.today().replace(day=1))
@@ -165,15 +203,23 @@ def _add_schedules(features: list[Feature], city: dict[str, Any]) -> None:
 
 
 def _replace(
-    connection: psycopg.Connection, city: str, layer: str, kind: Kind, features: list[Feature]
-) -> dict[str, Any]:
-    replace = "select * from ops.replace_layer(%s, %s, %s, %s)"
+    connection: psycopg.Connection, arguments: list[Any], *, may_close_much: bool, dry_run: bool
+) -> tuple[dict[str, Any], list[str]]:
+    """Run ops.replace_layer in a transaction. Return its result, and the notes about the layer."""
+    city, layer, kind, features, options = arguments
+    texts = [json.dumps(features, default=str), json.dumps(options)]
+    notices: list[str] = []
+    connection.add_notice_handler(lambda said: notices.append(summary.notice(said)))
     try:
-        [stored] = maintenance.rows(
-            connection, replace, [city, layer, kind.value, json.dumps(features, default=str)]
-        )
-    except psycopg.DataError as error:
+        with (
+            connection.transaction(force_rollback=dry_run),
+            bar("Matching the features to the map"),
+        ):
+            [stored] = maintenance.rows(
+                connection, _REPLACE, [city, layer, kind, *texts, may_close_much]
+            )
+            return stored, notices + summary.notes(connection, city, layer)
+    except (psycopg.DataError, psycopg.errors.ProgramLimitExceeded) as error:
         raise OperatorError(
             printable(f"{error.diag.message_primary}. Nothing was changed")
         ) from error
-    return stored

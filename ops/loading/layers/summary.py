@@ -1,4 +1,7 @@
-"""Describe the features of layers that do not have the effect that their author may expect."""
+"""Summarise a layer's import, with the features that may not have the expected effect."""
+
+from collections.abc import Mapping
+from typing import Any
 
 import psycopg
 
@@ -11,7 +14,7 @@ _DOUBTS = {
             inner join core.road_edges as e using (edge_id) where r.feature_id = f.feature_id)
         """,
     "Already over": "f.ends_at < now()",
-    "Offered after open places, as they have no hours (write 24/7 for always)": """
+    "Shown with unknown hours, as they have none (add --hours 24/7 for always)": """
         l.kind = 'help' and f.opening_hours is null
         """,
     "Shown with unknown hours, as theirs cannot be read": """
@@ -29,6 +32,25 @@ from (
     order by f.feature_id limit %s
 ) as f
 """
+
+
+def figures(
+    stored: Mapping[str, Any], replaced: int | None, left_out: Mapping[str, int]
+) -> dict[str, int | str]:
+    """Return the summary's table, given the layer's row of ops.layers."""
+    found: dict[str, int | str] = {
+        "features": stored["features"],
+        "old features replaced": "none, the layer is new" if replaced is None else replaced,
+        **{f"left out, {reason}": count for reason, count in left_out.items()},
+        "matched nothing": stored["unmatched"],
+    }
+    ways = {"closures": "edges closed", "lamps": "edges lit by the city's layers"}
+    return found | ({ways[stored["kind"]]: stored["ways"]} if stored["kind"] in ways else {})
+
+
+def notice(said: psycopg.errors.Diagnostic) -> str:
+    """Return the text of a warning of ops.replace_layer, or "" for the notices of PostGIS."""
+    return said.message_primary or "" if said.severity_nonlocalized == "WARNING" else ""
 
 
 def notes(connection: psycopg.Connection, city: str, layer: str) -> list[str]:

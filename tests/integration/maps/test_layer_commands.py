@@ -1,7 +1,6 @@
 """`saferoute import layer` and `saferoute layers`, with files as councils publish them."""
 
 import json
-import re
 import zipfile
 
 import numpy as np
@@ -11,10 +10,12 @@ import pyproj
 import pytest
 import shapely
 
-from tests.support.command import owners_environment, saferoute_here
-from tests.support.layer_town import ALLEY_LAMPS, EAST, WEST, length, load_town, shape, sketch
+from tests.support.layer_commands import run, town, write_csv
+from tests.support.layer_town import ALLEY_LAMPS, EAST, WEST, length, shape, sketch
 from tests.support.route_engine import by_postgresql
 from tests.support.sketch import degrees
+
+__all__ = ["run", "town"]
 
 GRID = pyproj.Transformer.from_crs(4326, 27700, always_xy=True)
 UNDERPASS = shape((178, 2), (222, 2))
@@ -22,32 +23,6 @@ LAMPS = [degrees(lamp) for lamp in ALLEY_LAMPS]
 PERIOD = (
     "select starts_at::text, ends_at::text from core.local_features order by feature_id limit 1"
 )
-
-
-@pytest.fixture(scope="module")
-def town(shared_database, tmp_path_factory):
-    load_town(shared_database, tmp_path_factory.mktemp("map"))
-
-
-@pytest.fixture
-def run(town, shared_db):
-    environment = owners_environment(shared_db)
-    shared_db.execute("select ops.remove_layer(city, layer) from ops.layers; set timezone = 'UTC'")
-    shared_db.commit()
-
-    def run(*words, code=0):
-        shared_db.commit()
-        done = saferoute_here(*words, **environment)
-        assert done.returncode == code, done.stderr
-        return re.sub(r"\s+", " ", done.stdout + done.stderr)
-
-    return run
-
-
-def write_csv(path, header, rows, separator=","):
-    lines = (separator.join(f'"{field}"' for field in row) for row in rows)
-    path.write_text("\n".join([header, *lines]) + "\n", encoding="utf-8")
-    return path
 
 
 def write_gis(path, shapes, **columns):
@@ -101,6 +76,10 @@ def test_closures_load_from_each_kind_of_file(run, shared_db, tmp_path, suffix):
         ("Easting,Northing,Long,Lat", lambda at: (*GRID.transform(*at), *at), ()),
         ("Easting,Northing", lambda at: GRID.transform(*at), ("--srid", "27700")),
         ("a,b", lambda at: at, ("--lon", "a", "--lat", "B")),
+        ("Lamps of North Road, East Ward\n\nlon,lat", lambda at: at, ()),
+        ("no;geo_point_2d", lambda at: (1, f"{at[1]}, {at[0]}"), ()),
+        ("no;Trazado", lambda at: (1, shapely.to_geojson(shapely.Point(at))), ()),
+        ("geom", lambda at: [shapely.to_wkb(shapely.Point(at), hex=True)], ()),
     ],
 )
 def test_lamps_load_from_a_table_of_coordinates(run, tmp_path, header, row, options):
@@ -108,16 +87,19 @@ def test_lamps_load_from_a_table_of_coordinates(run, tmp_path, header, row, opti
     path = write_csv(tmp_path / "lamps.csv", header, rows, ";" if ";" in header else ",")
     said = run("import", "layer", path, "--kind", "lamps", *options)
     assert "features 14" in said
+    assert f"Without a readable position: line {16 + header.count('\n')}." in said
     assert "no position 1 matched nothing 0 edges lit by the city's layers 1" in said
 
 
 @pytest.mark.parametrize(
     ("start", "end", "options"),
     [
-        ("2027/03/04", "2027-03-14T00:00", ()),
+        ("2027/03/04", "2027-03-13T00:00", ()),
+        ("4 March 2027", "13-Mar-27", ()),
+        ("04/03/27", "46459", ("--dates", "day-first")),
         ("04/03/2027", "13/03/2027", ()),
         ("3/4/2027 12:00:00 AM", "3/13/2027", ()),
-        ("04.03.2027", "1804982400000", ("--dates", "day-first")),
+        ("04.03.2027", "1804896000000", ("--dates", "day-first")),
     ],
 )
 def test_dates_are_read_as_councils_write_them(run, shared_db, tmp_path, start, end, options):
@@ -150,14 +132,15 @@ def test_help_points_keep_hours_that_depend_on_the_month(run, shared_db, tmp_pat
     [
         ("lon,lat\n52.6,-3.497\n", "Longitude and latitude are swapped"),
         ("lon,lat\n-76.6,39.3\n", "None of the features lies in Town"),
-        ("x,y\n,\n298000,301000\n", "Feature 1 has coordinates that are not degrees"),
+        ("x,y\n,\n298000,301000\n", "Line 3 has coordinates that are not degrees"),
         ("lon,lat\nn/a,n/a\n", "has no feature with a position"),
-        ("lon,lat,name\n-3.497,52.6,A\n-3.497,52", "has 2 fields in line 3, but 3 headings"),
+        ("lon,lat,name\n-3.497,52.6,A\n-3.497,52", "is cut off: its last line, 3"),
+        ("lon,lat,name\n-3.497,52.6,A\n-3,497,52.6,B\n", "has 4 fields in line 3, but 3 headings"),
         ("street,name\nHigh Road,A\n", "name those with --lon and --lat"),
         ("lon,lat,end\n-3.497,52.6,03/04/2027\n", "add --dates day-first"),
-        ("lon,lat,end\n-3.497,52.6,2027-02-30\n", "2027-02-30"),
+        ("lon,lat,end\n-3.497,52.6,2027-02-30\n", "Line 2 has the time '2027-02-30'"),
         ("lon,lat,end\n-3.497,52.6,soon\n", "must be written as 2027-03-05"),
-        ("lon,lat,level\n-3.497,52.6,severe\n", "has the level severe in level"),
+        ("lon,lat,level\n-3.497,52.6,severe\n", "has the level severe in line 2"),
         ('{"type": "FeatureCollection", "features": [{"type": "Fea', "cut off or damaged"),
         ("<!doctype html><html><body>Not found</body></html>", "web page"),
         ("", "is empty"),
@@ -229,3 +212,13 @@ def test_help_points_that_are_always_open_or_lack_hours(run, tmp_path):
     said = run("import", "layer", path, "--kind", "help")
     assert "for always): Phone at" in said
     assert "Library" not in said
+
+
+def test_one_value_serves_all_rows_but_a_misspelt_heading_does_not(run, tmp_path):
+    path = write_csv(tmp_path / "phones.csv", "x,y,Place", [(*degrees((10, 200)), "Quad")])
+    command = ("import", "layer", path, "--kind", "help")
+    assert "Did you mean Place?" in run(*command, "--name", "Plac", code=2)
+    assert "has no column Times" in run(*command, "--hours", "Times", code=2)
+    run(*command, "--hours", "24/7", "--name", "Emergency phone")
+    [phone] = json.loads(run("layers", "show", "phones", "--json"))
+    assert (phone["name"], phone["opening_hours"]) == ("Emergency phone", "24/7")

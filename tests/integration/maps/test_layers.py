@@ -261,7 +261,7 @@ def test_layers_outlive_a_new_map_but_not_their_city(db, tmp_path):
         ("closures", {"geom": "POINT(298000 301000)"}, "Feature 1 has coordinates that are not"),
         ("closures", {"geom": "POINT(NaN 52.6)"}, "Feature 1 has coordinates that are not"),
         ("closures", {"name": "Works"}, "Feature 1 has no geom"),
-        ("closures", UNDERPASS | {"ends_at": "03/04/2027"}, "must be written as 2027-03-05"),
+        ("closures", UNDERPASS | {"ends_at": "03/04/2027"}, "order of day and month"),
         ("closures", UNDERPASS | {"starts_at": "2027-03-05", "ends_at": "2027-03-04"}, "before"),
         ("lamps", UNDERPASS, "is of the kind closures"),
         ("benches", UNDERPASS, "must be closures, lamps or help"),

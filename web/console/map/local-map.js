@@ -45,7 +45,7 @@ export function localLayers(colours, time) {
       }),
     ],
     labels: [
-      label("closure-names", isClosed, colours.closed, ["get", "name"]),
+      label("closure-names", isClosed, colours.closed, ["concat", ["get", "name"], "\n", ["get", "closed_hours"]]),
       label("help-names", isHelp, colours.help, nameAndHours),
       layer("help-crosses", "symbol", isHelp, {
         minzoom: 12,

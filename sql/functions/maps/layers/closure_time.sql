@@ -1,32 +1,43 @@
-create or replace function core.closure_time(p_text text, p_time_zone text, p_is_end boolean) returns timestamptz
-language plpgsql stable strict parallel safe security invoker
+create or replace function core.closure_time(p_text text, p_time_zone text)
+returns table (moment timestamptz, midnight_of date, has_clock boolean, is_readable boolean)
+language plpgsql stable parallel unsafe security invoker rows 1
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_date constant text := '^\d{4}[-/]\d\d?[-/]\d\d?';
-    v_clock constant text := '[T ]\d\d?:\d\d(:\d\d(\.\d+)?)?( ?[AP]M)?';
-    v_text constant text := trim(p_text);
-    v_time timestamptz;
+    v_written constant text := core.trim_field(p_text);
+    v_text text;
+    v_as_written timestamp;
+    v_local timestamp;
 begin
-    if v_text = '' then
-        return null;
-    elsif v_text ~ (v_date || '$') then
-        -- Works that last "until 5 March" include that day.
-        v_time := (v_text::date + p_is_end::integer)::timestamp at time zone p_time_zone;
-    elsif v_text ~ (v_date || v_clock || '$') then
-        v_time := v_text::timestamp at time zone p_time_zone;
-    elsif v_text ~ (v_date || v_clock || ' ?(Z|UTC|[-+]\d\d(:?\d\d)?)$') then
-        v_time := v_text::timestamptz;
-    else
-        -- 03/04/2027 is in March for some councils, and in April for others.
-        raise invalid_parameter_value using message = format(
-            'The time %L must be written as 2027-03-05 or 2027-03-05 18:00', left(v_text, 40));
+    if coalesce(v_written, '') ~* '^(|-|0|null|n/?a|none)$' then
+        return query select null::timestamptz, null::date, false, true;
+        return;
     end if;
+    -- ArcGIS writes years such as 1900 and 9999 in milliseconds too, which no crime's time needs.
+    v_text := case
+        when v_written ~ '^(-\d{1,14}|9\d{11}|\d{13}|\d{15})$'
+            then to_char(timestamp 'epoch' + v_written::bigint * interval '1 ms', 'YYYY-MM-DD HH24:MI:SS"Z"')
+        else core.usual_time(v_written)
+    end;
+    moment := case when v_text !~ '^\d{4}-\d\d$' then core.local_time(v_text, p_time_zone) end;
+    is_readable := moment is not null;
+    has_clock := strpos(v_text, ':') > 0;
     -- Registers write years such as 1900 and 9999 for "unknown".
-    return case when v_time >= '2000-01-01 00:00+00' and v_time < '2100-01-01 00:00+00' then v_time end;
+    if moment < '2000-01-02 00:00+00' or moment >= '2099-12-31 00:00+00' then
+        moment := null;
+    end if;
+    v_local := moment at time zone p_time_zone;
+    v_as_written := core.local_time(core.without_offset(v_text), 'UTC') at time zone 'UTC';
+    midnight_of := case
+        when moment is null then null
+        when v_local::time = '00:00' then v_local::date
+        when v_as_written::time = '00:00' then v_as_written::date
+    end;
+    return next;
 end
 $$;
 
-comment on function core.closure_time(text, text, boolean) is
-'Reads the start or the end of a closure. A time without a zone is in p_time_zone, and a date is the whole day. '
-'Returns null for an empty text, and outside the years 2000 to 2099.';
+comment on function core.closure_time(text, text) is
+'Reads the start or the end of a closure, in any form that a crime''s time may have. A time without a zone is in '
+'p_time_zone. `moment` is null for an empty text, and outside the years 2000 to 2099. `midnight_of` is the date if the '
+'text is one, or is a midnight as it is written or in the city.';

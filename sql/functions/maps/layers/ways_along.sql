@@ -11,21 +11,33 @@ declare
     -- A line that is drawn a little beyond a junction must not close the next block.
     v_least_m constant float8 := least(15, st_length(p_line) / 2);
     v_least_cosine constant float8 := cosd(35);
-    v_strip constant geometry := st_buffer(p_line, v_reach_m, 'endcap=flat quad_segs=2');
-    v_strip_in_degrees constant geometry := st_scale(v_strip, 1 / v_scale[0], 1 / v_scale[1]);
+    v_piece_segments constant integer := 16;
 begin
     return query
+    -- Without the pieces, each edge would be compared with every point of the line.
+    with pieces as materialized (
+        select l.line, st_buffer(l.line, v_reach_m, 'endcap=flat quad_segs=2') as strip
+        from (
+            select st_removerepeatedpoints(st_makeline(s.geom order by s.path))
+            from st_dumpsegments(st_simplify(p_line, 0.5, true)) as s
+            group by s.path[cardinality(s.path)] / v_piece_segments
+        ) as l (line)
+    )
+
     select e.edge_id
-    from core.road_edges as e
-    where st_intersects(e.geom, v_strip_in_degrees) and e.city_id + 0 = p_city_id
-        and e.level = coalesce(p_level, e.level)
-        and least(v_least_m, e.length_m / 2) <= (
-            select sum(st_length(s.geom))
-            from st_dumpsegments(st_intersection(st_scale(e.geom, v_scale[0], v_scale[1]), v_strip)) as s
-            -- Projected onto the line, a segment that crosses it becomes much shorter.
-            where v_least_cosine * st_length(s.geom) <= st_distance(
-                st_closestpoint(p_line, st_startpoint(s.geom)), st_closestpoint(p_line, st_endpoint(s.geom)))
-        );
+    from pieces as p
+    cross join lateral (
+        select r.edge_id, r.geom, r.length_m from core.road_edges as r
+        where st_intersects(r.geom, st_scale(p.strip, 1 / v_scale[0], 1 / v_scale[1])) and r.city_id + 0 = p_city_id
+            and r.level = coalesce(p_level, r.level)
+        offset 0
+    ) as e
+    cross join lateral st_dumpsegments(st_intersection(st_scale(e.geom, v_scale[0], v_scale[1]), p.strip)) as s
+    -- Projected onto the line, a segment that crosses it becomes much shorter.
+    where v_least_cosine * st_length(s.geom) <= st_distance(
+        st_closestpoint(p.line, st_startpoint(s.geom)), st_closestpoint(p.line, st_endpoint(s.geom)))
+    group by e.edge_id, e.length_m
+    having least(v_least_m, e.length_m / 2) <= sum(st_length(s.geom));
 end
 $$;
 

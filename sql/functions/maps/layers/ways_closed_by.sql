@@ -21,10 +21,18 @@ begin
     elsif st_dimension(p_shape) = 2 then
         return query
         select e.edge_id
-        from core.road_edges as e
-        where st_intersects(e.geom, p_shape) and e.city_id + 0 = p_city_id and e.level = coalesce(p_level, e.level)
-            and st_length(st_intersection(st_scale(e.geom, v_scale[0], v_scale[1]), v_drawn))
-            >= least(v_least_inside_m, e.length_m / 2);
+        -- Without the pieces, each edge would be compared with every point of the outline.
+        from st_subdivide(p_shape, 64) as piece
+        cross join lateral (
+            select r.edge_id, r.geom, r.length_m from core.road_edges as r
+            where st_intersects(r.geom, piece) and r.city_id + 0 = p_city_id and r.level = coalesce(p_level, r.level)
+            offset 0
+        ) as e
+        group by e.edge_id, e.length_m
+        having least(v_least_inside_m, e.length_m / 2) <= sum(case
+            when st_covers(piece, e.geom) then e.length_m
+            else st_length(st_scale(st_intersection(e.geom, piece), v_scale[0], v_scale[1]))
+        end);
     else
         for v_nearest in
             select distinct on (e.level)

@@ -8,7 +8,7 @@ end
 $$;
 
 comment on function tiles.local(integer, integer, integer, json) is
-'Returns a tile of the closures and help points of local layers, with the fields kind, name, starts_at, ends_at and '
-'opening_hours.';
+'Returns a tile of the closures and help points of local layers, with the fields kind, name, starts_at, ends_at, '
+'closed_hours and opening_hours.';
 alter function tiles.local(integer, integer, integer, json) owner to saferoute_api;
 grant execute on function tiles.local(integer, integer, integer, json) to authenticator, analyst;

@@ -19,6 +19,7 @@ begin
                 f.name,
                 extract(epoch from f.starts_at)::bigint as starts_at,
                 extract(epoch from f.ends_at)::bigint as ends_at,
+                f.closed_hours,
                 f.opening_hours
             from core.cities as c
             inner join core.local_layers as l on c.city_id = l.city_id

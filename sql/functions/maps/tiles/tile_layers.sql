@@ -30,6 +30,7 @@ values
         'kind', 'closure or help_point.', 'name', 'The name, if there is one.',
         'starts_at', 'When a closure begins, in seconds since 1970. Missing if it has always applied.',
         'ends_at', 'When a closure ends, in seconds since 1970. Missing if no end is known.',
+        'closed_hours', 'The hours in which a closure applies. Missing if it applies day and night.',
         'opening_hours', 'The hours of a help point, if they are known.')
 )
 $$;

@@ -6,11 +6,14 @@ create table if not exists core.local_layers (
     name text not null check (name <> ''),
     kind text not null check (kind in ('closures', 'lamps', 'help')),
     changed_at timestamptz not null default now(),
+    options jsonb not null default '{}',
     unique (city_id, name)
 );
 comment on table core.local_layers is 'The sets of closures, lamps and help points that an operator has added to a '
 'city''s map. Change them with ops.replace_layer and ops.remove_layer.';
 comment on column core.local_layers.name is 'The layer "operator" has the closures of api.close_way.';
+comment on column core.local_layers.options is 'The options of `saferoute import layer` with which the last file was '
+'read. They apply to the next file too.';
 grant select on core.local_layers to saferoute_api;
 
 create table if not exists core.local_features (
@@ -27,6 +30,7 @@ create table if not exists core.local_features (
     first_week date,
     week_schedules smallint[],
     is_matched boolean not null default true,
+    closed_hours text,
     check (starts_at < ends_at)
 );
 comment on table core.local_features is 'The closures, lamps and help points of core.local_layers.';
@@ -42,6 +46,8 @@ comment on column core.local_features.first_week is 'As in core.places.';
 comment on column core.local_features.week_schedules is 'As in core.places.';
 comment on column core.local_features.is_matched is 'False if the present map has no way at the feature, which then '
 'has no effect.';
+comment on column core.local_features.closed_hours is 'The hours in which a closure applies between its start and its '
+'end, as core.weekly_hours reads them; null if it applies day and night.';
 create index if not exists local_features_layer on core.local_features (layer_id);
 grant select on core.local_features to saferoute_api;
 

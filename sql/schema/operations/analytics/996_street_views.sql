@@ -58,7 +58,8 @@ select
     f.opening_hours,
     f.is_matched,
     l.changed_at,
-    f.geom
+    f.geom,
+    f.closed_hours
 from core.cities as c
 inner join core.local_layers as l on c.city_id = l.city_id
 inner join core.local_features as f on l.layer_id = f.layer_id;
@@ -79,4 +80,6 @@ comment on column analytics.local_features.is_matched is
 comment on column analytics.local_features.changed_at is 'When the layer was last changed.';
 comment on column analytics.local_features.geom is
 'The feature as it was loaded, EPSG:4326. It is a point, but a closure may also consist of lines or areas.';
+comment on column analytics.local_features.closed_hours is
+'The hours in which a closure applies, such as `07:00-19:00`; null if it applies day and night.';
 grant select on analytics.local_features to analyst;

@@ -1,0 +1,127 @@
+"""Ask about the unused columns that may change what a layer's rows mean.
+
+Most rows of a council's register leave the pavement open, and only the operator knows which. The
+patterns decide only what is asked, and are model-labelled.
+"""
+
+import re
+import shlex
+from collections.abc import Collection, Iterator, Mapping, Sequence
+
+from ops.loading.files import headings
+from ops.loading.files.errors import FileError
+from ops.loading.files.samples import Column, Value
+from ops.loading.layers.columns import Origin, has_clocks
+from ops.loading.layers.options import Kind, Options
+from ops.loading.layers.register import Register, usual_values
+
+_OF_STATUS = (
+    r"statu[st]|\b(state|stage|etat)\b|estado|situac|zustand|active|cancel|remov|retired"
+    r"|operational|in ?service|life ?cycle"
+)
+_NOT_IN_FORCE = (
+    r"cancel|reject|revok|withdraw|denied|refus|pending|proposed|planned|draft|expired|complete"
+    r"|remov|decommis|abandon|retired|inactive|out of (service|order)|not in|annul|storniert"
+)
+_HEADINGS = {
+    Kind.CLOSURES: rf"{_OF_STATUS}|foot(way|path)|sidewalk|pedestrian|impact|extent|management"
+    r"|clos(ure|ed?) (type|kind|stage)|(road|street|full)s? closed?|\bdays?\b|weekend|perturb",
+    Kind.LAMPS: rf"{_OF_STATUS}|switch|regime|burn|working|schedule",
+    Kind.HELP: _OF_STATUS,
+}
+_VALUES = {
+    Kind.CLOSURES: rf"{_NOT_IN_FORCE}|detour|diversion|sidewalk|footway|parking|carriageway"
+    r"|(travel|bike|bus|cycle|one|single) lane|lanes? (clos|open|reduc)|partial",
+    Kind.LAMPS: rf"{_NOT_IN_FORCE}|(part|half|mid).?night|\boff\b|faulty|broken|defect",
+    Kind.HELP: rf"{_NOT_IN_FORCE}|closed|faulty|broken|defect",
+}
+_OF_AN_END = re.compile(r"expir|finish|duration|\b(until|bis|fin|hasta|ende)\b|end ?(da|dt|time)")
+_MILLISECONDS = re.compile(r"[1-4]\d{12}")
+_MOST_STATES = 40
+"""A column with more different values than this is no status."""
+
+
+def check(
+    register: Register,
+    unused: Sequence[Column],
+    chosen: Mapping[str, Origin],
+    given: Options,
+) -> None:
+    """Raise FileError with all questions at once, if there are any."""
+    kind = Kind(str(given.kind))
+    open_options = [o for o in ("starts", "ends", "hours") if o not in {*chosen, *given.stored()}]
+    dates = [column for column in unused if _has_dates(column)]
+    clocks = [column for column in unused if column not in dates and has_clocks(column)]
+    others = [column for column in unused if column not in dates and column not in clocks]
+    asked = [
+        *(_about_dates(dates, open_options) if kind is Kind.CLOSURES else ()),
+        *(_about_hours(clocks, kind) if "hours" in open_options else ()),
+        *_about_states(register, others, kind),
+    ]
+    if asked:
+        raise FileError(
+            "has columns that may change what its rows mean, so nothing was changed:\n"
+            + "".join(f"- {question}\n" for question in asked)
+            + "If a column does not matter, add --ignore COLUMN. The layer remembers your options"
+        )
+
+
+def _has_dates(column: Column) -> bool:
+    """Return whether a column may hold a start or an end."""
+
+    def is_date(value: Value) -> bool:
+        if value.number is not None:  # Many an id would pass for a date.
+            return bool(value.day and headings.DATE.search(column.words))
+        return bool(value.day and not value.is_clock)
+
+    if column.share(lambda value: is_date(value) or _MILLISECONDS.fullmatch(value.text)) > 0.3:
+        return True
+    return bool(_OF_AN_END.search(column.words)) and not has_clocks(column)
+
+
+def _examples(columns: Sequence[Column]) -> str:
+    return ", ".join(f"{column.name} ({column.filled[0].text[:40]})" for column in columns[:12])
+
+
+def _about_dates(columns: Sequence[Column], open_options: Collection[str]) -> Iterator[str]:
+    options = [f"--{option}" for option in ("starts", "ends") if option in open_options]
+    if columns and options:
+        yield (
+            f"It has dates in {_examples(columns)}. Name the closures' times with "
+            f"{' and '.join(f'{option} COLUMN' for option in options)}, or none with "
+            f"{options[-1]} ''."
+        )
+
+
+def _about_hours(columns: Sequence[Column], kind: Kind) -> Iterator[str]:
+    if not columns:
+        return
+    option = "--hours " + shlex.quote("+".join(column.name for column in columns[:2]))
+    advice = {
+        Kind.CLOSURES: f"If the ways are closed only in these hours of each day, add {option}. If "
+        "a closure begins and ends at these times, add --starts DATE+TIME --ends DATE+TIME.",
+        Kind.LAMPS: "Lamps count as on all night, so leave out the others with --where.",
+        Kind.HELP: f"If these are the opening hours, add {option}.",
+    }
+    yield f"It has times of day in {_examples(columns)}. {advice[kind]}"
+
+
+def _about_states(register: Register, columns: Sequence[Column], kind: Kind) -> Iterator[str]:
+    meant = {
+        Kind.CLOSURES: "close a way to walkers",
+        Kind.LAMPS: "are lamps that shine all night",
+        Kind.HELP: "are in service",
+    }
+    for column in columns:
+        texts = register.columns[column.name]
+        states = {text.strip().casefold() for text in texts}
+        is_named = len(states) > 1 and re.search(_HEADINGS[kind], column.words)
+        is_said = len(states) <= _MOST_STATES and any(
+            len(state) <= 40 and re.search(rf"\b({_VALUES[kind]})", state) for state in states
+        )
+        is_denied = re.search(_HEADINGS[kind], column.words) and states <= {"no", "n", "false", "0"}
+        if is_named or is_said or is_denied:
+            yield (
+                f"{column.name} has {usual_values(texts)}. Choose the rows that {meant[kind]}, "
+                f"with --where {shlex.quote(f'{column.name}=VALUE,VALUE')}."
+            )
