@@ -121,7 +121,8 @@ def import_layer(
                 place = _city(connection, city, register)
                 called = printable(layer or register.name or stem(source)).strip()
                 # Only the file shows which layer of which city is meant.
-                if options != (options := given.with_those_of(connection, called, place["name"])):
+                tried, options = options, given.with_those_of(connection, called, place["name"])
+                if options != tried:
                     register = reading.read(connection, source, layer, options)
                 layers = dict(connection.execute(_LAYERS, [place["name"]]).fetchall())
                 _check_kind(options, called, place, layers)
