@@ -18,10 +18,9 @@ _POLL_S = 0.02
 """An attempt waits for only 0.1 s by default."""
 _QUIET_S = 3
 _REPEAT_S = 30
-_BLOCKING = """
-select unnest(pg_blocking_pids(pid)) from pg_stat_activity
-where pid = %(pid)s and wait_event_type = 'Lock'
-"""
+_IS_WAITING = "select from pg_stat_get_activity(%s) where wait_event_type = 'Lock'"
+"""Planning the full question fifty times a second would take a fifth of a migration's CPU."""
+_BLOCKING = "select unnest(pg_blocking_pids(%(pid)s))"
 _MIGRATING = f"""
 select pid from pg_locks
 where locktype = 'advisory' and granted and pid <> %(pid)s and objsubid = 1
@@ -77,6 +76,8 @@ class Blockers:
             ) as connection,
         ):
             while not has_ended.wait(_POLL_S):
+                if not self.is_queued and not connection.execute(_IS_WAITING, [self._pid]).rowcount:
+                    continue
                 query = _DESCRIBED.format(_MIGRATING if self.is_queued else _BLOCKING)
                 self._note(dict(connection.execute(query.encode(), {"pid": self._pid}).fetchall()))
 
