@@ -26,6 +26,8 @@ class City(NamedTuple):
     isolation_goal: float = 0.5
     box: tuple[float, float, float, float] = (-180, -90, 180, 90)
     """The area in which trips begin and end."""
+    lamps: str | None = None
+    """The file of its street lamps, with which its walks are measured a second time."""
 
     def period(self, is_trial: bool) -> Period:
         """Return the period on which a model is chosen, or the one on which it is scored."""
@@ -67,6 +69,7 @@ WASHINGTON = City(
     ),
     (date(2016, 1, 1), date(2017, 1, 1)),
     violence_goal=0.63,
+    lamps="washington-dc-street-lights-2016.geojson.gz",
 )
 BALTIMORE = City(
     "Baltimore",

@@ -16,6 +16,7 @@ from bench.risk.rivals import Rivals, passed
 from bench.risk.yardstick import Floats
 
 RESAMPLES = 2000
+SHORTEST = "the shortest walk"
 EQUAL_PEER = "the peer with our penalties"
 
 
@@ -36,12 +37,20 @@ class Bootstrap:
         return (passed(walks, self._places) @ self._attacks * self._trips).sum(axis=0)
 
 
-def run(
+def of_safest(city: City, walks: Sequence[Walks], is_trial: bool) -> Result:
+    """Compare the safest walks with the shortest."""
+    totals = Bootstrap(len(walks), _later_attacks(city, is_trial)).totals
+    shortest, safest = zip(*walks, strict=True)
+    ratios = totals(safest) / totals(shortest)
+    return _result(city, "the safest walk", SHORTEST, ratios, len(walks), city.violence_goal)
+
+
+def of_rivals(
     connection: psycopg.Connection, city: City, walks: Sequence[Walks], is_trial: bool
 ) -> list[Result]:
-    """Compare the safest walks with the shortest, and with rivals' walks of equal mean length."""
+    """Compare rivals' walks of equal mean length with the shortest, and with the safest walks."""
     period, file = city.period(is_trial), city.crimes
-    later = file.attacks(list(filter(is_outdoors, file.rows(period))), city.srid)
+    later = _later_attacks(city, is_trial)
     rivals, totals = Rivals(connection, walks), Bootstrap(len(walks), later).totals
     shortest, safest = zip(*walks, strict=True)
     length = shapely.length(safest).sum() / shapely.length(shortest).sum()
@@ -58,19 +67,26 @@ def run(
     }
     if city == BALTIMORE and not is_trial:
         worst_trips.draw(walks, rivals.lines, later, Path(__file__).with_name("worst-trips.png"))
-
-    def result(what: str, against: str, ratios: Floats, most: float | None = None) -> Result:
-        low, high = np.percentile(ratios[1:], [2.5, 97.5])
-        measure = f"later violence in {city.title}: {what}"
-        against += f": 95 % interval {low:.2f} to {high:.2f}"
-        goal = most and f"<= {most}"
-        return Result(measure, ratios[0], "times", against, ratios[0], goal, len(walks))
-
     return [
-        result("the safest walk", "the shortest walk", ours, city.violence_goal),
-        *(result(name, "the shortest walk", ratios) for name, ratios in theirs.items()),
-        result("ours against the peer's", EQUAL_PEER, ours / theirs[EQUAL_PEER], 1),
+        *(_result(city, name, SHORTEST, ratios, len(walks)) for name, ratios in theirs.items()),
+        _result(
+            city, "ours against the peer's", EQUAL_PEER, ours / theirs[EQUAL_PEER], len(walks), 1
+        ),
     ]
+
+
+def _later_attacks(city: City, is_trial: bool) -> Floats:
+    rows = city.crimes.rows(city.period(is_trial))
+    return city.crimes.attacks(list(filter(is_outdoors, rows)), city.srid)
+
+
+def _result(
+    city: City, what: str, against: str, ratios: Floats, trips: int, most: float | None = None
+) -> Result:
+    low, high = np.percentile(ratios[1:], [2.5, 97.5])
+    measure = f"later violence in {city.title}: {what}"
+    against += f": 95 % interval {low:.2f} to {high:.2f}"
+    return Result(measure, ratios[0], "times", against, ratios[0], most and f"<= {most}", trips)
 
 
 def trades(found: Sequence[Answer], city: City) -> list[Result]:

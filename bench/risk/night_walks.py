@@ -5,7 +5,7 @@ number of crimes near the walk, its length, its metres on isolated ways (see yar
 traffic that it meets (see street_map.py). The same trips at 13:00 show how often an answer warns.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 import numpy as np
 import shapely
@@ -13,31 +13,37 @@ import shapely
 from bench.harness.cities import map_of
 from bench.harness.postgres import BenchServer
 from bench.report import Result
-from bench.risk import later_violence
+from bench.risk import lamps, later_violence
 from bench.risk.answers import DAY, NIGHT, Answer, Walks, ask, walks_of
 from bench.risk.cities import City
+from bench.risk.later_violence import SHORTEST
 from bench.risk.street_map import StreetMap
 from bench.risk.yardstick import Yardstick
 
-SHORTEST = "the shortest walk"
 RESAMPLES = 5000
 
 
-def run(server: BenchServer, city: City, is_trial: bool) -> list[Result]:
-    """Import a city into an empty database, and measure its walks."""
+def run(server: BenchServer, city: City, is_trial: bool, is_brief: bool) -> Iterator[Result]:
+    """Import a city into an empty database, and measure its walks.
+
+    A brief run leaves out the rivals, the traffic and the walks by day.
+    """
     city.load(server, city.period(is_trial))
     with server.connect() as connection:
         found = ask(connection, city, NIGHT)
-        walks, results = walks_of(found, city), []
+        walks = walks_of(found, city)
+        yardstick = Yardstick(connection, city.name, map_of(city.name))
         if city.crimes:
-            results += later_violence.run(connection, city, walks, is_trial)
-            results += later_violence.trades(found, city)
-        return [
-            *results,
-            *shape_of(walks, Yardstick(connection, city.name, map_of(city.name)), city),
-            *ways_taken(walks, city),
-            warnings_by_day(ask(connection, city, DAY), city),
-        ]
+            yield later_violence.of_safest(city, walks, is_trial)
+            yield from later_violence.trades(found, city)
+        yield from shape_of(walks, yardstick, city)
+        if not is_brief:
+            if city.crimes:
+                yield from later_violence.of_rivals(connection, city, walks, is_trial)
+            yield from ways_taken(walks, city)
+            yield warnings_by_day(ask(connection, city, DAY), city)
+    if city.lamps:
+        yield from lamps.run(server, city, walks, yardstick, is_trial)
 
 
 def shape_of(walks: Sequence[Walks], yardstick: Yardstick, city: City) -> list[Result]:

@@ -21,16 +21,25 @@ def main() -> None:
         action="store_true",
         help="score the walks on the period before the last, to choose a model; record nothing",
     )
+    parser.add_argument(
+        "--brief",
+        nargs="+",
+        choices=[city.title for city in CITIES],
+        metavar="CITY",
+        help="measure only the violence, length and isolation of these cities' night walks",
+    )
     options = parser.parse_args()
     results: list[Result] = []
     for city in CITIES:
-        with bench_server() as server:
-            results += night_walks.run(server, city, options.trial)
-    for part in () if options.trial else (hold_out,) if options.untimed else (hold_out, cost):
+        if not options.brief or city.title in options.brief:
+            with bench_server() as server:
+                results += night_walks.run(server, city, options.trial, bool(options.brief))
+    parts = (hold_out,) if options.untimed else (hold_out, cost)
+    for part in () if options.trial or options.brief else parts:
         with bench_server() as server, server.connect() as connection:
             connection.execute("set timezone = 'UTC'")
             results += part.run(connection, server.owner)
-    record = update_result if options.untimed else write_result
+    record = update_result if options.untimed or options.brief else write_result
     record(Path(__file__).parent, "Risk", results, options.trial)
 
 

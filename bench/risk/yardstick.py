@@ -39,12 +39,14 @@ class Yardstick:
         ways, highways, lines = zip(*connection.execute(_EDGES, [city]), strict=True)
         points, edge = points_along(shapely.from_wkb(lines))
         highway, way = np.array(highways)[edge], np.array(ways)[edge]
-        tunnels, without_sidewalk = [], []
+        tunnels, without_sidewalk, alleys = [], [], []
         for found in osmium.FileProcessor(osm_file, osmium.osm.WAY):
             if found.tags.get("tunnel") == "yes":
                 tunnels.append(found.id)
             if found.tags.get("sidewalk") in ("no", "none"):
                 without_sidewalk.append(found.id)
+            if found.tags.get("service") == "alley":
+                alleys.append(found.id)
 
         def is_farther(metres: float, kinds: list[str]) -> npt.NDArray[np.bool_]:
             tree = KDTree(points[np.isin(highway, kinds)])
@@ -57,12 +59,20 @@ class Yardstick:
             | (np.isin(highway, MAIN) & np.isin(way, without_sidewalk))
             | is_farther(150, HOUSES)
         )
+        self._is_alley = np.isin(way, alleys)
         self._tree = KDTree(points)
 
     def isolated_m(self, line: shapely.LineString) -> float:
         """Return how many metres of a walk are isolated. `line` must be in the city's UTM zone."""
+        return self._metres(line, self._is_isolated)
+
+    def alley_m(self, line: shapely.LineString) -> float:
+        """Return how many metres of a walk are on ways that are tagged as alleys."""
+        return self._metres(line, self._is_alley)
+
+    def _metres(self, line: shapely.LineString, is_counted: npt.NDArray[np.bool_]) -> float:
         points, _ = points_along(np.array([line]))
-        return float(self._is_isolated[self._tree.query(points)[1]].mean() * line.length)
+        return float(is_counted[self._tree.query(points)[1]].mean() * line.length)
 
 
 def points_along(lines: npt.NDArray[np.object_]) -> tuple[Floats, npt.NDArray[np.int64]]:
