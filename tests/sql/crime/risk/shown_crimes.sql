@@ -52,11 +52,9 @@ select is(
     pg_temp.risk('area', -450, '2019-11-05 03:12 UTC'), pg_temp.risk('area', 450, '2019-11-23 15:12 UTC'),
     'the place within a square of 1 km and the day of the month change nothing'
 );
-select cmp_ok(
-    (select count(*) from core.road_links
-where street_density > 0.9 * (select max(l.street_density) from core.road_links as l)),
-    '>=', 14::bigint, 'such a crime is spread evenly over its square'
-);
+select cmp_ok(count(*), '>=', 14::bigint, 'such a crime is spread evenly over its square')
+from core.road_links as r
+where r.street_density > 0.9 * (select max(l.street_density) from core.road_links as l);
 
 update core.crime_precision set level = 'hidden'
 where source = 'police';
