@@ -100,6 +100,10 @@ class _Object(NamedTuple):
     is_enabled: bool = True
 
 
+Objects = dict[str, _Object]
+"""The schema's objects, by name."""
+
+
 def differences(connection: psycopg.Connection) -> list[str]:
     """Return a phrase for each installed object that is missing, altered or disabled.
 
@@ -173,29 +177,33 @@ def ensure_record(connection: psycopg.Connection, scripts: Iterable[str]) -> Non
         _write(connection, ours, ours)
 
 
-def begin_recording(connection: psycopg.Connection) -> None:
+def begin_recording(connection: psycopg.Connection, present: Objects | None) -> None:
     """Store the state with which `finish_recording` compares the schema after a migration.
 
     The record is not written in the migration's transaction, because calls would wait for that.
+    `present` is the result of a `finish_recording` that has just run, which saves reading it again.
     """
     if recorded := _recorded(connection):
-        present = _present(connection)
+        present = present or _present(connection)
         odd = {n: present.get(n) for n in recorded | present if recorded.get(n) != present.get(n)}
         row = _Object(None, [json.dumps(odd)], None)
         _write(connection, [_UNFINISHED], {_UNFINISHED: row})
 
 
-def finish_recording(connection: psycopg.Connection, replaced: Collection[str] = ()) -> None:
+def finish_recording(
+    connection: psycopg.Connection, replaced: Collection[str] = ()
+) -> Objects | None:
     """Record what has changed since `begin_recording`, also in a run that was killed.
 
     `replaced` names the objects that the migration has defined in full or dropped. They are
     recorded even if nothing changed, because a DBA may have made the same change before.
+    Return the present objects, or None if there was nothing to finish.
     """
     query = "select digests[1]::json from core.installed_objects where name = %s"
     if not _has_table(connection) or not (
         row := connection.execute(query, [_UNFINISHED]).fetchone()
     ):
-        return
+        return None
     recorded, after = _recorded(connection), _present(connection)
     before = {name: each for name, each in recorded.items() if name not in row[0]}
     before |= {name: _Object(*each) for name, each in row[0].items() if each}
@@ -205,20 +213,21 @@ def finish_recording(connection: psycopg.Connection, replaced: Collection[str] =
         name for name, each in before.items() if each.is_enabled
     }
     _write(connection, {*changed, *new, *replaced, _UNFINISHED}, after)
+    return after
 
 
 def _has_table(connection: psycopg.Connection) -> bool:
     return connection.execute("select to_regclass('core.installed_objects')").fetchone() != (None,)
 
 
-def _recorded(connection: psycopg.Connection) -> dict[str, _Object]:
+def _recorded(connection: psycopg.Connection) -> Objects:
     if not _has_table(connection):
         return {}
     rows = connection.execute("select name, parent, digests, major from core.installed_objects")
     return {name: _Object(*rest) for name, *rest in rows.fetchall() if name != _UNFINISHED}
 
 
-def _present(connection: psycopg.Connection) -> dict[str, _Object]:
+def _present(connection: psycopg.Connection) -> Objects:
     # The rollback restores the settings, and releases the shared locks that printing takes.
     with connection.transaction(force_rollback=True):
         connection.execute(_SETTINGS)

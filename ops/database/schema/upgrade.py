@@ -120,8 +120,11 @@ def bring_up_to_date(
         # A changed file would create a dropped table again, empty, and so hide the loss.
         if pending and (missing := drift.missing_tables(connection)):
             raise OperatorError(f"nothing was applied, because {drift.summary(missing)}")
+        objects = None
         for steps in group_by_transaction(pending):
-            yield from _run(Session(connection, retry_policy, on_progress), steps, state, blockers)
+            session = Session(connection, retry_policy, on_progress)
+            objects = _run(session, steps, state, blockers, objects)
+            yield from [session.done(step.name) for step in steps]
         drift.ensure_record(connection, (source.text for source in sources.files()))
         if _has_role(connection, "saferoute_tasks"):
             on_progress("the queues")
@@ -220,11 +223,20 @@ def group_by_transaction(steps: Iterable[Step]) -> Iterator[list[Step]]:
         yield from [some] if joins else [[step] for step in some]
 
 
-def _run(session: Session, steps: Sequence[Step], state: State, blockers: Blockers) -> list[Done]:
-    """Run one group of `group_by_transaction`, and record its changes to the schema."""
+def _run(
+    session: Session,
+    steps: Sequence[Step],
+    state: State,
+    blockers: Blockers,
+    objects: drift.Objects | None,
+) -> drift.Objects | None:
+    """Run one group of `group_by_transaction`, and record its changes to the schema.
+
+    Return the schema's objects, which the next group takes as `objects`.
+    """
     connection = session.connection
     try:
-        session.commit(partial(drift.begin_recording, connection))
+        session.commit(partial(drift.begin_recording, connection, objects))
         try:
             _apply(session, steps, state)
         except psycopg.Error, OperatorError:
@@ -232,13 +244,12 @@ def _run(session: Session, steps: Sequence[Step], state: State, blockers: Blocke
                 session.commit(partial(drift.finish_recording, connection), attempts=1)
             raise
         replaced = [name for step in steps for name in step.replaces]
-        session.commit(partial(drift.finish_recording, connection, replaced))
+        return session.commit(partial(drift.finish_recording, connection, replaced))
     except psycopg.Error as error:
         where = next(iter(getattr(error, "__notes__", [])), session.current or steps[0].name)
         raise OperatorError(
             _failure_message(where, session.retry_policy, error, blockers.last)
         ) from error
-    return [session.done(step.name) for step in steps]
 
 
 def switch_of(session: Session, steps: Sequence[Step], state: State) -> Switch:
