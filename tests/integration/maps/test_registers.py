@@ -1,6 +1,8 @@
 """A council's registers of permits and lamps, most of whose rows concern no walker."""
 
+import gzip
 import json
+import re
 
 import pytest
 import shapely
@@ -149,12 +151,25 @@ def test_washingtons_permits_close_their_ways_in_their_hours(washington_db):
     done = saferoute_here("import", "layer", path, "--kind=closures", *options, **environment)
     assert done.returncode == 0, done.stderr
     assert "were read as dates" in done.stdout
-    query = """
-        select count(distinct c.feature_id) from core.road_closures as c
-        cross join core.walk_minutes(c.city_id, %s, '1 minute') as w
-        where c.month = w.month and c.closed && w.minutes
-    """
-    [(by_day,)] = washington_db.execute(query, ["2016-07-20 12:00-04"])
-    [(at_night,)] = washington_db.execute(query, ["2016-07-20 03:00-04"])
-    print(done.stdout)
-    assert (by_day, at_night) == (0, 0)
+    places = "select distinct st_x(geom), st_y(geom) from core.local_features where is_matched"
+    in_force = f"""{places} and feature_id in (
+        select c.feature_id from core.road_closures as c
+        cross join core.walk_minutes(c.city_id, %s, '0') as w
+        where c.month = w.month and c.closed && w.minutes)"""
+    on_the_map = set(washington_db.execute(places))
+    permits = [
+        (tuple(each["geometry"]["coordinates"]), each["properties"])
+        for each in json.loads(gzip.decompress(path.read_bytes()))["features"]
+        if each["geometry"]
+        and each["properties"]["STATUS"] in ("ISSUED", "APPROVED", "EXPIRED")
+        and re.search("Crane|^Construction", each["properties"]["EVENTDESCRIPTION"])
+    ]
+    for day in ("2016-07-16", "2016-07-20", "2016-07-29"):
+        at_noon = {
+            place
+            for place, permit in permits
+            if permit["EFFECTIVEDATETIME"][:10] <= day <= permit["EXPIRATIONDATETIME"][:10]
+            and permit["PARKINGSTARTTIME"] < "12:10" < permit["PARKINGENDTIME"]
+        }
+        assert set(washington_db.execute(in_force, [f"{day} 12:10-04"])) == at_noon & on_the_map
+        assert len(at_noon & on_the_map) > 5
