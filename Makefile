@@ -24,7 +24,7 @@ endef
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint generate drift check quick-tests test test-all test-rest test-core test-servers test-matrix test-machines bench migration clients docs lock units
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint lint-python lint-sql lint-web generate drift check quick-tests test test-all test-rest test-core test-servers test-matrix test-machines bench migration clients docs lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -92,12 +92,18 @@ $(VENV)/.linted-sql: pyproject.toml $(VENV)/.installed $(shell find sql ops test
 		$(if $(filter-out %.sql,$?),sql ops tests,$(filter %.sql,$?))
 	@touch $@
 
-lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pages and the TypeScript client
+# Most linters use one core, so `make --jobs` can run them side by side.
+lint: lint-python lint-sql lint-web $(VENV)/.linted-sql ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pages and the TypeScript client
+
+lint-python: venv
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
+
+lint-web:
 	web/lint/run.sh
-	@$(MAKE) -s $(VENV)/.linted-sql
+
+lint-sql: venv
 	$(BIN)/python -m tests.lint.function_bodies
 	$(if $(IN_TRANSACTION),$(BIN)/squawk $(IN_TRANSACTION))
 	$(if $(WITHOUT_TRANSACTION),$(BIN)/squawk --no-assume-in-transaction $(WITHOUT_TRANSACTION))

@@ -66,7 +66,8 @@ def _mostly(test: Callable[[str], object], texts: list[str]) -> bool:
     return bool(first) and 2 * sum(bool(test(text)) for text in first) >= len(first)
 
 
-def _reader_of_shapes(texts: list[str]) -> Callable[..., Any] | None:
+def _reader_of_shapes(texts: list[str]) -> Any:
+    """Return Shapely's function for the shapes in a column, or None if it has none."""
     import shapely
 
     if _mostly(_GEOJSON.match, texts):

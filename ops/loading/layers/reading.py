@@ -107,7 +107,7 @@ def _rows(source: gis.Source, encoding: str | None) -> list[tables.Row]:
 
 def _rows_below(header: _Header, source: gis.Source, encoding: str | None) -> list[tables.Row]:
     """Return the header and the rows. There may be none, as when all closures are over."""
-    rows = []
+    rows: list[tables.Row] = []
     with (
         source.open("rb") as stream,
         closing(contents.rows(source, stream, [header], encoding)) as table,

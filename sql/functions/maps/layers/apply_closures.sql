@@ -23,7 +23,7 @@ begin
             select distinct core.ways_closed_by(p_city_id, part.geom, f.level) from st_dump(f.geom) as part
         ) as w (edge_id)
         where f.layer_id = any(v_layer_ids)
-        limit v_most_matches + 1
+        limit v_most_matches + 1 -- noqa: AM09
     ),
 
     stored as (

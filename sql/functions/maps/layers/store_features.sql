@@ -45,6 +45,7 @@ begin
         end as fault
         from given as g
         left join core.closure_periods(v_closures, v_zone) as p on p.nth = g.nth
+        order by g.nth
     ),
 
     stored as (
@@ -55,7 +56,7 @@ begin
             p_layer.layer_id, j.name, s.geom, j.level, j.starts_at, j.ends_at, j.closed_hours, j.opening_hours,
             coalesce(j.open_minutes, core.weekly_hours(j.opening_hours)), j.unknown_minutes, j.first_week,
             j.week_schedules
-        from (select * from judged where not exists (select from judged where fault is not null) order by nth) as j
+        from judged as j
         cross join lateral (
             -- The default method would cut a hole where two parts overlap.
             select st_makevalid(j.geom, 'method=structure keepcollapsed=true') where p_layer.kind = 'closures'
@@ -65,6 +66,7 @@ begin
             -- A help point may be drawn as its building.
             select st_pointonsurface(part.geom) from st_dump(j.geom) as part where p_layer.kind = 'help'
         ) as s (geom)
+        where not exists (select from judged as o where o.fault is not null)
     )
 
     select

@@ -30,7 +30,7 @@ begin
         select r.edge_id, r.geom, r.length_m from core.road_edges as r
         where st_intersects(r.geom, st_scale(p.strip, 1 / v_scale[0], 1 / v_scale[1])) and r.city_id + 0 = p_city_id
             and r.level = coalesce(p_level, r.level)
-        offset 0
+        offset 0 -- noqa: AM09
     ) as e
     cross join lateral st_dumpsegments(st_intersection(st_scale(e.geom, v_scale[0], v_scale[1]), p.strip)) as s
     -- Projected onto the line, a segment that crosses it becomes much shorter.

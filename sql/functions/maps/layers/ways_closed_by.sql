@@ -26,7 +26,7 @@ begin
         cross join lateral (
             select r.edge_id, r.geom, r.length_m from core.road_edges as r
             where st_intersects(r.geom, piece) and r.city_id + 0 = p_city_id and r.level = coalesce(p_level, r.level)
-            offset 0
+            offset 0 -- noqa: AM09
         ) as e
         group by e.edge_id, e.length_m
         having least(v_least_inside_m, e.length_m / 2) <= sum(case
