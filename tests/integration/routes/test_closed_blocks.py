@@ -148,7 +148,7 @@ def test_the_upgrade_isolates_the_lit_alleys_of_a_stored_map(dba):
         """
         update core.road_edges set isolation = 0, isolation_reason = null where is_lit;
         update core.road_links set night_penalty = 0, base_penalty = 0
-        where edge_id in (select edge_id from core.lamp_lit_edges)
+        where base_penalty > 0
         """
     )
     assert dba.execute(streets).fetchall() != right

@@ -3,20 +3,21 @@ language sql immutable parallel safe security invoker
 as $$
 select (
     p_edge.isolation
-    -- The milder kinds of isolation have half the penalty. The other kinds keep the full penalty, so that after dark a
-    -- trail in the woods never costs less than a street whose core.search_risk is 1.
     * case
-        when p_edge.isolation_reason not in ('service road', 'far from houses', 'unlit', 'no sidewalk')
+        -- An alley's crimes are recorded at the street, so every discount for light drew some of Washington's walks from
+        -- lit streets into the alleys behind them. Only core.quiet_penalty prefers a lit alley to another.
+        when p_edge.isolation_reason = 'service road' then 0.7
+        -- The reason 'unlit' hides that a way is an alley or lies in the woods. It must not cost less than a lit one.
+        when p_edge.isolation_reason = 'unlit' and core.way_class(p_edge.highway) in ('path', 'service')
+            and not p_edge.is_sidewalk then 1
+        when p_edge.isolation_reason in ('unlit', 'no sidewalk')
             -- A main road far from houses, such as a parkway, seldom has a sidewalk unless one is mapped.
-            or p_edge.isolation_reason = 'far from houses' and p_edge.highway in ('trunk', 'primary', 'secondary')
-            and p_edge.has_sidewalk is not true
-            -- The reason 'unlit' hides that a path lies in the woods, where it must not cost less than a lit one.
-            or p_edge.isolation_reason = 'unlit' and core.way_class(p_edge.highway) = 'path' and not p_edge.is_sidewalk
-            or p_edge.isolation_reason is null
-            then case when p_edge.is_lit then 0.6 else 1 end
-        -- At 0.3, Washington's lamps drew walks from lit streets into alleys and onto the road round a reservoir.
-        when p_edge.is_lit then 0.45
-        else 0.5
+            or p_edge.isolation_reason = 'far from houses'
+            and (p_edge.highway not in ('trunk', 'primary', 'secondary') or p_edge.has_sidewalk)
+            then case when p_edge.is_lit then 0.45 else 0.5 end
+        -- The full penalty means that a trail in the woods never costs less than a street whose core.search_risk is 1.
+        when p_edge.is_lit then 0.6
+        else 1
     end
 )::real
 $$;
