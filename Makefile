@@ -100,7 +100,7 @@ lint-python: venv
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 
-lint-web:
+lint-web: venv
 	web/lint/run.sh
 
 lint-sql: venv

@@ -37,6 +37,7 @@ _VALUES = {
 }
 _OF_AN_END = re.compile(r"expir|finish|duration|\b(until|bis|fin|hasta|ende)\b|end ?(da|dt|time)")
 _MILLISECONDS = re.compile(r"[1-4]\d{12}")
+_NO = {"no", "n", "false", "0"}
 _MOST_STATES = 40
 """A column with more different values than this is no status."""
 
@@ -53,10 +54,15 @@ def check(
     dates = [column for column in unused if _has_dates(column)]
     clocks = [column for column in unused if column not in dates and has_clocks(column)]
     others = [column for column in unused if column not in dates and column not in clocks]
+    states = [
+        column for column in others if _is_status(register.columns[column.name], column, kind)
+    ]
+    if kind is Kind.LAMPS:  # Lamps count as on all night, so those with hours must be left out.
+        states, clocks = states + clocks, []
     asked = [
         *(_about_dates(dates, open_options) if kind is Kind.CLOSURES else ()),
         *(_about_hours(clocks, kind) if "hours" in open_options else ()),
-        *_about_states(register, others, kind),
+        *_about_states(register, states, kind),
     ]
     if asked:
         raise FileError(
@@ -77,6 +83,16 @@ def _has_dates(column: Column) -> bool:
     if column.share(lambda value: is_date(value) or _MILLISECONDS.fullmatch(value.text)) > 0.3:
         return True
     return bool(_OF_AN_END.search(column.words)) and not has_clocks(column)
+
+
+def _is_status(texts: Sequence[str], column: Column, kind: Kind) -> bool:
+    """Return whether a column's heading or values suggest that some rows are not meant."""
+    states = {text.strip().casefold() for text in texts}
+    if re.search(_HEADINGS[kind], column.words) and (len(states) > 1 or states <= _NO):
+        return True
+    return len(states) <= _MOST_STATES and any(
+        len(state) <= 40 and re.search(rf"\b({_VALUES[kind]})", state) for state in states
+    )
 
 
 def _examples(columns: Sequence[Column]) -> str:
@@ -100,7 +116,6 @@ def _about_hours(columns: Sequence[Column], kind: Kind) -> Iterator[str]:
     advice = {
         Kind.CLOSURES: f"If the ways are closed only in these hours of each day, add {option}. If "
         "a closure begins and ends at these times, add --starts DATE+TIME --ends DATE+TIME.",
-        Kind.LAMPS: "Lamps count as on all night, so leave out the others with --where.",
         Kind.HELP: f"If these are the opening hours, add {option}.",
     }
     yield f"It has times of day in {_examples(columns)}. {advice[kind]}"
@@ -113,15 +128,7 @@ def _about_states(register: Register, columns: Sequence[Column], kind: Kind) -> 
         Kind.HELP: "are in service",
     }
     for column in columns:
-        texts = register.columns[column.name]
-        states = {text.strip().casefold() for text in texts}
-        is_named = len(states) > 1 and re.search(_HEADINGS[kind], column.words)
-        is_said = len(states) <= _MOST_STATES and any(
-            len(state) <= 40 and re.search(rf"\b({_VALUES[kind]})", state) for state in states
+        yield (
+            f"{column.name} has {usual_values(register.columns[column.name])}. Choose the rows "
+            f"that {meant[kind]}, with --where {shlex.quote(f'{column.name}=VALUE,VALUE')}."
         )
-        is_denied = re.search(_HEADINGS[kind], column.words) and states <= {"no", "n", "false", "0"}
-        if is_named or is_said or is_denied:
-            yield (
-                f"{column.name} has {usual_values(texts)}. Choose the rows that {meant[kind]}, "
-                f"with --where {shlex.quote(f'{column.name}=VALUE,VALUE')}."
-            )
