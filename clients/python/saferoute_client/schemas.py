@@ -561,6 +561,28 @@ class PlaceInWords(TypedDict):
     emergency_number: str | None
 
 
+class PlacesWithoutWalkItem(TypedDict):
+    kind: Literal[
+        "police",
+        "hospital",
+        "pharmacy",
+        "station",
+        "shop",
+        "bar",
+        "restaurant",
+        "hotel",
+        "help_point",
+    ]
+    lon: float
+    lat: float
+    status: Literal["open", "unknown"]
+    open_until: str | None
+    name: str | None
+    address: str | None
+    opening_hours: str | None
+    distance_m: float
+
+
 class Incident(TypedDict):
     report_id: str
     kind: str
@@ -609,6 +631,14 @@ class IsolatedStretch(TypedDict):
     lat: float
 
 
+class RouteClosure(TypedDict):
+    relation: Literal["passes", "ends_at", "goes_round"]
+    name: str | None
+    street: str | None
+    lon: float
+    lat: float
+
+
 class Properties1(TypedDict):
     label: str | None
     warning: str | None
@@ -633,6 +663,7 @@ class Properties1(TypedDict):
             "approaches_keep_away",
         ]
     ]
+    closures: list[RouteClosure]
     advantages: list[
         Literal[
             "less_crime",
@@ -817,6 +848,7 @@ class Safety(TypedDict):
     isolated_m: float
     isolated_stretches: list[IsolatedStretch]
     fast_road_m: float | None
+    closures: list[RouteClosure]
     notice: str | None
     city: str
     local_time: str
@@ -1991,6 +2023,7 @@ class Properties(TypedDict):
             ]
         ]
     ]
+    closures: NotRequired[list[RouteClosure]]
     advantages: NotRequired[
         list[
             Literal[
@@ -2115,3 +2148,4 @@ class HelpNearby(TypedDict):
     emergency_number: str | None
     notice: str | None
     places: list[Place]
+    places_without_walk: list[PlacesWithoutWalkItem]
