@@ -12,10 +12,10 @@ declare
     -- The cosine of the widest angle between the two. At a wider one, the line crosses the way.
     c_least_cosine constant float8 := 0.85;
 begin
-    perform from core.road_closures as c
-    where c.city_id = p_city.city_id and c.month = p_when.month and c.feature_id is not null
-    limit 1;
-    if not found then
+    if not exists (
+        select from core.road_closures as c
+        where c.city_id = p_city.city_id and c.month = p_when.month and c.feature_id is not null
+    ) then
         return '{}';
     end if;
     return array(
@@ -25,7 +25,7 @@ begin
             cross join lateral (
                 select r.edge_id, r.length_m from core.road_links as r
                 where r.bounds && box(st_expand(s.geom, c_reach_m)) and r.city_id + 0 = p_city.city_id
-                offset 0
+                offset 0 -- noqa: AM09
             ) as l
             where st_length(s.geom) > 0 and exists (select from core.layer_closures(l.edge_id, p_when))
         )

@@ -10,10 +10,10 @@ declare
     v_edge_ids bigint[];
     v_fractions float8[];
 begin
-    perform from core.road_closures as c
-    where c.city_id in (p_trip.city_id, p_trip.to_city_id) and c.month = v_when.month and c.feature_id is not null
-    limit 1;
-    if not found then
+    if not exists (
+        select from core.road_closures as c
+        where c.city_id in (p_trip.city_id, p_trip.to_city_id) and c.month = v_when.month and c.feature_id is not null
+    ) then
         return null;
     end if;
     -- These are the start, which may be at the closure already, and the end of each way that she would take.

@@ -5,7 +5,8 @@ as $$
 select c.feature_id
 from core.road_closures as c
 where c.edge_id = p_edge_id and c.month = (p_when).month and c.closed && (p_when).minutes and c.feature_id is not null
-offset 0 -- keeps the planner from reading all closures instead of looking them up
+-- This keeps the planner from reading all closures instead of looking them up.
+offset 0 -- noqa: AM09
 $$;
 
 comment on function core.layer_closures(bigint, core.time_window) is

@@ -11,10 +11,10 @@ declare
     v_edge_ids constant bigint[] := p_passed_edges || p_end_edge || p_bypassed_edges;
 begin
     -- Most walks meet no closure, and one scan of the index shows that.
-    perform from core.road_closures as c
-    where c.edge_id = any(v_edge_ids) and c.month = p_when.month and c.closed && p_when.minutes
-    limit 1;
-    if not found then
+    if not exists (
+        select from core.road_closures as c
+        where c.edge_id = any(v_edge_ids) and c.month = p_when.month and c.closed && p_when.minutes
+    ) then
         return '[]';
     end if;
     return (

@@ -31,7 +31,7 @@ begin
         )
 
         select r.id, r.vertex_id, (l.target = r.vertex_id)::integer as share, d.metres
-        from (select a.id, a.vertex_id from reached as a limit c_most_closed) as r
+        from (select a.id, a.vertex_id from reached as a limit c_most_closed) as r -- noqa: AM09
         inner join core.road_links as l on l.edge_id = r.id
         inner join core.road_edges as e on e.edge_id = r.id
         cross join lateral (

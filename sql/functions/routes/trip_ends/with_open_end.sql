@@ -13,16 +13,19 @@ declare
     v_last constant integer := cardinality(p_trip.edge_ids);
     v_to constant geometry := p_wish.stops[v_last];
     v_at constant point := st_transform(v_to, p_city.utm_srid)::point;
+    v_from_edge constant bigint := p_trip.edge_ids[v_last - 1];
+    v_from_at point;
+    v_way_out_m float8;
+    v_is_direct boolean;
     v_component integer;
     v_usual record;
     v_end record;
 begin
     -- Few destinations have a closure nearby, and the others need no second look.
-    perform from core.road_links as l
-    cross join lateral core.layer_closures(l.edge_id, p_when) as c
-    where l.bounds && core.box_around(circle(v_at, p_trip.to_distance_m + c_as_near_m))
-    limit 1;
-    if not found then
+    if not exists (
+        select from core.road_links as l cross join lateral core.layer_closures(l.edge_id, p_when)
+        where l.bounds && core.box_around(circle(v_at, p_trip.to_distance_m + c_as_near_m))
+    ) then
         return p_trip;
     end if;
     select l.component into v_component from core.road_links as l where l.edge_id = p_trip.edge_ids[v_last];
@@ -37,10 +40,14 @@ begin
     end if;
 
     v_end := core.closure_mouth(v_usual.edge_id, v_at, p_when);
-    -- A walker inside the closure is not led out of it to a place that is farther from her destination than she is.
-    if v_end.edge_id is null
-        or v_end.distance_m >= core.metres_apart(p_wish.stops[v_last - 1], v_to)
-        and core.shared_closures(p_trip.edge_ids[v_last - 1], v_usual.edge_id, p_when) <> '{}' then
+    v_is_direct := v_end.edge_id is null;
+    -- A walker inside the same closure is not led out and round it, unless that leaves her fewer closed metres.
+    if not v_is_direct and core.shared_closures(v_from_edge, v_usual.edge_id, p_when) <> '{}' then
+        v_from_at := core.link_point(v_from_edge, p_trip.fractions[v_last - 1]);
+        v_way_out_m := (core.closure_mouth(v_from_edge, v_from_at, p_when)).distance_m;
+        v_is_direct := v_way_out_m is null or v_way_out_m + v_end.distance_m >= (v_from_at <-> v_at) - c_as_near_m;
+    end if;
+    if v_is_direct then
         v_end := v_usual;
         p_trip.to_obstacle := v_usual.obstacle;
     else

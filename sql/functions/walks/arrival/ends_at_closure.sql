@@ -22,7 +22,10 @@ begin
                 core.metres_apart(p_route_end, st_startpoint(e.geom)),
                 core.metres_apart(p_route_end, st_endpoint(e.geom)))
             and exists (
-                select from core.road_closures as c where c.edge_id = e.edge_id and c.feature_id is not null offset 0));
+                select from core.road_closures as c
+                where c.edge_id = e.edge_id and c.feature_id is not null
+                offset 0 -- noqa: AM09
+            ));
 end
 $$;
 
