@@ -13,7 +13,8 @@ from tests.support.sketch import degrees
 
 FLOOD = {"geom": shape((200, 0)), "level": -1, "name": "Flooded"}
 SCAFFOLDING = {"geom": shape((100, 300)), "name": "Scaffolding"}
-EVERYTHING = {"geom": shape((-50, -350), (700, -350), (700, 450), (-50, 450), (-50, -350))}
+DISTRICT = {"geom": shape((-50, -350), (420, -350), (420, 450), (-50, 450), (-50, -350))}
+ALWAYS = {"opening_hours": "24/7"}
 BLOCK = {"geom": shape((20, 290), (180, 290), (180, 310), (20, 310), (20, 290)), "name": "Fair"}
 
 
@@ -122,8 +123,12 @@ def test_help_is_listed_if_no_walk_reaches_it(dba):
 
 
 def test_help_is_found_inside_a_closed_district(dba):
-    replace(dba, "works", "closures", EVERYTHING)
-    [place] = help_at(dba, WEST)["places"]
+    close = "select ops.replace_layer('Town', 'works', 'closures', %s, p_may_close_much => true)"
+    dba.execute(close, [json.dumps([DISTRICT])])
+    replace(dba, "help", "help", {"geom": shape((590, 0)), "name": "Outside", **ALWAYS})
+    answer = help_at(dba, WEST)
+    assert [place["name"] for place in answer["places_without_walk"]] == ["Outside"]
+    [place] = answer["places"]
     assert named(place["walk"]["properties"])[0][0] == "passes"
 
 

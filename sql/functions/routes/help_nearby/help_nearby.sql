@@ -18,6 +18,7 @@ declare
     v_entry json;
     v_places json[] := '{}';
     v_behind_steps json[] := '{}'; -- These only fill the list up.
+    v_has_closures boolean;
     v_refused_for text;
     v_unreached core.help_place[] := '{}';
     v_unfit core.help_place[] := '{}'; -- Only her needs rule out a walk to these.
@@ -28,11 +29,18 @@ begin
     perform core.snap_position(v_city, p_position);
     v_facts := core.city_facts(v_city);
     v_local := p_at at time zone v_city.time_zone;
+    v_has_closures := exists (select from core.local_layers as l where l.city_id = v_city.city_id and l.kind = 'closures');
     p_places := coalesce(p_places, core.help_places(v_city, p_position, p_at, p_needs));
     foreach v_place in array p_places loop
         v_n := v_n + 1;
         exit when cardinality(v_places) = 6;
         begin
+            -- Several walks out of a closed district would take so long that she got no answer.
+            if p_routes[v_n] is null and cardinality(v_places) > 0 and v_has_closures
+                and core.is_long_way_out(core.first_trip(core.help_wish(p_position, v_place, p_at, p_needs))) then
+                v_unreached := v_unreached || v_place;
+                continue;
+            end if;
             -- Take the last route of the response. There is usually only one. After dark and without crime data there
             -- may be two, and the last one avoids isolated ways.
             select * into v_answer
