@@ -19,7 +19,9 @@ begin
         )
 
         -- Each way is reached in both directions.
-        select count(r.edge_id) / 2 from (select a.edge_id from reached as a limit 2 * p_most + 1) as r -- noqa: AM09
+        select count(r.edge_id) / 2 from (
+            select a.edge_id from reached as a limit 2 * p_most + 1 -- noqa: AM09
+        ) as r
     );
 end
 $$;
