@@ -91,7 +91,9 @@ def set_rule(
             help="Let hidden crimes add to the risk as at `street`, which can give that much away.",
         ),
     ] = False,
-    yes: console.Yes = False,
+    yes: Annotated[
+        bool, typer.Option("--yes", help="Do not ask. A script needs it only with --in-risk.")
+    ] = False,
 ) -> None:
     """Set how exactly the crimes of a source or a category are shown, and rebuild the risk.
 
@@ -108,8 +110,8 @@ def set_rule(
     with maintenance.connect() as connection:
         _check_category(connection, category)
         typer.echo(_EFFECT_IN_RISK if in_risk else _EFFECTS[level])
-        # A script is not asked, because a refusal would leave its crimes exposed.
-        if level in (Level.AREA, Level.HIDDEN) and sys.stdin and sys.stdin.isatty():
+        # A script is otherwise not asked, because a refusal would leave its crimes exposed.
+        if in_risk or (level in (Level.AREA, Level.HIDDEN) and sys.stdin and sys.stdin.isatty()):
             console.confirm("Set the rule?", yes)
         with bar("Applying the rule"):
             connection.execute(_SET, [source, category, level.value, in_risk])

@@ -23,7 +23,7 @@ def plain(name: str) -> str:
 @lru_cache(maxsize=4096)
 def fused(name: str) -> str:
     """Return what the spellings `Case Number`, `CASE_NUMBER` and `CaseNumber` have in common."""
-    return re.sub(r"[ .-]", "", plain(name))
+    return re.sub(r"[ .\u0300-\u036f-]", "", unicodedata.normalize("NFD", plain(name)))
 
 
 def words(name: str) -> str:

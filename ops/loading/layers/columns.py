@@ -23,14 +23,19 @@ KEYS = {
     Kind.HELP: {"name": "name", "hours": "opening_hours"},
 }
 """The options that a kind of layer takes, each with its key in ops.replace_layer."""
-_FOR_ALL = "all:"
+FOR_ALL = "all:"
+_TIME_KEYS = {"starts": "start_time", "ends": "end_time"}
 _OF = "(date|valid|closed|closure|works?|permit|proposed|planned|estimated|actual)"
 _TIME = "(at|on|da|dat|date|time|datetime|dt)"
 # Each key's headings without spaces, the likeliest first. A shapefile cuts them to ten letters.
 _HEADINGS = {
     "name": ("name", "title|label", "(site|place|facility)name", "descri(ption|ptio)?"),
-    "starts_at": (f"{_OF}?(starts?|begins?|effectived?){_TIME}?|{_OF}from|fromdate",),
-    "ends_at": (f"{_OF}?(ends?|finish|expir(y|es|ation)){_TIME}?|{_OF}?until|{_OF}to|todate",),
+    "starts_at": (
+        f"{_OF}?(starts?|begins?|effectived?){_TIME}?|{_OF}from|fromdate|date(de)?debut",
+    ),
+    "ends_at": (
+        f"{_OF}?(ends?|finish|expir(y|es|ation)){_TIME}?|{_OF}?until|{_OF}to|todate|date(de)?fin",
+    ),
     "closed_hours": ("(closed|closure|daily)hours",),
     "level": ("level",),
     "opening_hours": ("openingho(urs)?", "(open)?hours", "open(ing)?times?"),
@@ -50,12 +55,20 @@ class Origin:
         return f"in {'+'.join(self.headings)}" if self.headings else f'"{self.value}" for all'
 
 
+def has_weekdays(column: Column) -> bool:
+    """Return whether a column holds days of the week, such as Mon-Fri."""
+    days = r"(mon|tues?|wed(nes)?|thu(rs)?|fri|sat(ur)?|sun)(days?)?\b|week(day|end)"
+    return column.share(lambda value: not value.day and re.match(days, value.text, re.I)) > 0.5
+
+
 def has_clocks(column: Column) -> bool:
-    """Return whether a column holds times of day or spans of them, such as 7AM or 0700-1900."""
+    """Return whether a column holds times of day or of the week, such as 7AM or 0700-1900."""
     clock = r"(\d\d?([:h]\d\d(:\d\d)?( ?[ap]\.?m)?|(\.\d\d)? ?[ap]\.?m))\b"
     if column.share(lambda value: value.day and not value.is_clock) > 0.3:
         return False
     if column.share(lambda value: len(value.text) < 50 and re.search(clock, value.text, re.I)):
+        return True
+    if has_weekdays(column):
         return True
     is_of_hours = re.search(r"time|hour|\bhrs?\b|hora|heure|zeit", column.words)
     return bool(is_of_hours) and column.share(lambda value: re.search(r"\d", value.text)) > 0.5
@@ -66,26 +79,27 @@ def choose(register: Register, sampled: Mapping[str, Column], given: Options) ->
     chosen = {}
     for option, key in KEYS[Kind(str(given.kind))].items():
         if (written := getattr(given, option)) and register.labels:
-            chosen[option] = _origin(register, option, written)
+            chosen[option] = _origin(register, option, written, option in given.remembered)
         elif written is None and (heading := _found(register, sampled, key)):
             chosen[option] = Origin((heading,))
     return chosen
 
 
-def _origin(register: Register, option: str, written: str) -> Origin:
+def _origin(register: Register, option: str, written: str, is_remembered: bool) -> Origin:
     """Read an option as a heading, as headings joined by a plus, or else as a value."""
-    if written.startswith(_FOR_ALL):
-        return Origin(value=written.removeprefix(_FOR_ALL))
+    if written.startswith(FOR_ALL):
+        return Origin(value=written.removeprefix(FOR_ALL))
     for parts in ([written], written.split("+")):
         if all(found := [heading_of(register.columns, part) or "" for part in parts]):
             return Origin(tuple(found))
-    if option != "name" and not re.match(r"[-\d]|(Mo|Tu|We|Th|Fr|Sa|Su)\b", written):
+    may_be_value = option == "name" or re.match(r"[-\d]|(Mo|Tu|We|Th|Fr|Sa|Su)\w*[-, ]", written)
+    if is_remembered or not may_be_value:  # A value is remembered with FOR_ALL.
         return Origin(tuple(named_column(register.columns, part) for part in written.split("+")))
     known = {headings.fused(name): name for name in register.columns}
     if alike := difflib.get_close_matches(headings.fused(written), known, n=1, cutoff=0.8):
         raise FileError(
             f"has no column {written}. Did you mean {known[alike[0]]}? To give this value to "
-            f"all rows, write --{option} '{_FOR_ALL}{written}'"
+            f"all rows, write --{option} '{FOR_ALL}{written}'"
         )
     return Origin(value=written)
 
@@ -107,10 +121,13 @@ def values(register: Register, chosen: Mapping[str, Origin], kind: Kind) -> dict
     """Return each row's text for the keys of ops.replace_layer."""
     found = {}
     for option, origin in chosen.items():
-        rows = zip(*(register.columns[name] for name in origin.headings), strict=True)
+        key, parts = KEYS[kind][option], [register.columns[name] for name in origin.headings]
+        if option in _TIME_KEYS and len(parts) == 2:
+            found[key], found[_TIME_KEYS[option]] = parts
+            continue
         joint = " to " if option == "hours" else " "
-        texts = [joint.join(filter(None, map(str.strip, fields))) for fields in rows]
-        found[KEYS[kind][option]] = texts or [origin.value] * len(register.labels)
+        texts = [joint.join(filter(None, map(str.strip, row))) for row in zip(*parts, strict=True)]
+        found[key] = texts or [origin.value] * len(register.labels)
     for label, level in zip(register.labels, found.get("level", ()), strict=False):
         if not _LEVEL.fullmatch(level):
             raise FileError(

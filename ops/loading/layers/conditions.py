@@ -9,7 +9,7 @@ from functools import partial
 from itertools import compress
 
 from ops.loading.files.errors import FileError
-from ops.loading.layers.options import Options
+from ops.loading.layers.options import Kind, Options
 from ops.loading.layers.register import Register, named_column, usual_values
 from ops.shared.errors import OperatorError
 
@@ -34,14 +34,14 @@ def choose(register: Register, options: Options) -> tuple[list[bool], dict[str, 
         fails = [(_plain(text) in matched) != is_wanted for text in texts]
         failing[heading] += compress(texts, fails)
         is_kept = [kept and not fail for kept, fail in zip(is_kept, fails, strict=True)]
-    if listed and is_new and not any(is_kept):
+    if listed and not any(is_kept) and (is_new or options.kind != Kind.CLOSURES):
         found = "; ".join(f"{name} has {usual_values(register.columns[name])}" for name in failing)
         raise FileError(f"has no row that fits --where: {found}")
     return is_kept, dict(failing)
 
 
 def _plain(text: str) -> str:
-    return " ".join(text.split()).casefold()
+    return " ".join(text.split()).casefold() or "empty"
 
 
 def _fits(pattern: str) -> Callable[[str], bool]:

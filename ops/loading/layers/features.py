@@ -26,6 +26,8 @@ class Selection:
     left_out: dict[str, int]
     """The numbers of the other rows, by the reason."""
     notes: list[str]
+    options: dict[str, Any]
+    """What the layer remembers."""
 
 
 def select(connection: psycopg.Connection, register: Register, given: Options) -> Selection:
@@ -38,6 +40,7 @@ def select(connection: psycopg.Connection, register: Register, given: Options) -
         register = wzdx.flattened(register)
     is_kept, failing = conditions.choose(register, given)
     register = register.only(is_kept)
+    passed_over = questions.check_new_states(failing, given)
     if failing:
         left_out["by --where"] = is_kept.count(False)
         notes += [f"Left out by {name}: {usual_values(t)}." for name, t in failing.items() if t]
@@ -69,10 +72,12 @@ def select(connection: psycopg.Connection, register: Register, given: Options) -
     values = columns.values(register, chosen, kind)
     drawn = shapely.to_wkb(register.shapes, hex=True)
     features = [
-        {"row": label, "geom": wkb} | {key: texts[n] for key, texts in values.items() if texts[n]}
+        {"row": label, "geom": wkb} | {key: texts[n].strip() for key, texts in values.items()}
         for n, (label, wkb) in enumerate(zip(register.labels, drawn, strict=True))
     ]
-    return Selection(features, left_out, notes)
+    for_all = {key: columns.FOR_ALL + one.value for key, one in chosen.items() if not one.headings}
+    options = given.stored() | for_all | {"passed_over": passed_over}
+    return Selection(features, left_out, notes, options)
 
 
 def _first(labels: Sequence[str]) -> str:

@@ -130,7 +130,7 @@ def import_layer(
         except FileError as error:
             reminder = options.reminder()
             raise FileError(printable(f"{error}\n{reminder}".strip())) from None
-        arguments = [place["name"], called, options.kind, selection.features, options.stored()]
+        arguments = [place["name"], called, options.kind, selection.features, selection.options]
         try:
             stored, notes = _replace(connection, arguments, may_close_much=dry_run, dry_run=dry_run)
         except psycopg.errors.RestrictViolation as error:

@@ -47,6 +47,8 @@ class Options:
     lat: str | None = None
     srid: int | None = None
     encoding: str | None = None
+    passed_over: dict[str, list[str]] | None = None
+    """The values of each status that `where` has left out so far. It is not an option."""
     remembered: frozenset[str] = field(default=frozenset(), compare=False)
     """The names of the options that come from the layer's last import."""
 
@@ -66,7 +68,7 @@ class Options:
         words = [
             f"--{key} {shlex.quote(str(each))}"
             for key, value in self.stored().items()
-            if key in self.remembered - {"kind"}
+            if key in self.remembered - {"kind", "passed_over"}
             for each in (value if isinstance(value, list) else [value])
         ]
         return f"Options of the layer's last import: {' '.join(words)}" if words else ""

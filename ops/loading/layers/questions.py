@@ -11,13 +11,13 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from ops.loading.files import headings
 from ops.loading.files.errors import FileError
 from ops.loading.files.samples import Column, Value
-from ops.loading.layers.columns import Origin, has_clocks
+from ops.loading.layers.columns import Origin, has_clocks, has_weekdays
 from ops.loading.layers.options import Kind, Options
 from ops.loading.layers.register import Register, usual_values
 
 _OF_STATUS = (
     r"statu[st]|\b(state|stage|etat)\b|estado|situac|zustand|active|cancel|remov|retired"
-    r"|operational|in ?service|life ?cycle"
+    r"|operational|working|functional|in ?service|life ?cycle"
 )
 _NOT_IN_FORCE = (
     r"cancel|reject|revok|withdraw|denied|refus|pending|proposed|planned|draft|expired|complete"
@@ -25,8 +25,8 @@ _NOT_IN_FORCE = (
 )
 _HEADINGS = {
     Kind.CLOSURES: rf"{_OF_STATUS}|foot(way|path)|sidewalk|pedestrian|impact|extent|management"
-    r"|clos(ure|ed?) (type|kind|stage)|(road|street|full)s? closed?|\bdays?\b|weekend|perturb",
-    Kind.LAMPS: rf"{_OF_STATUS}|switch|regime|burn|working|schedule",
+    r"|clos(ure|ed?) (type|kind|stage)|(road|street|full)s? closed?|weekend|perturb",
+    Kind.LAMPS: rf"{_OF_STATUS}|switch|regime|burn|schedule",
     Kind.HELP: _OF_STATUS,
 }
 _VALUES = {
@@ -61,6 +61,7 @@ def check(
         states, clocks = states + clocks, []
     asked = [
         *(_about_dates(dates, open_options) if kind is Kind.CLOSURES else ()),
+        *(_about_missing_ends(register, dates, chosen["ends"]) if "ends" in chosen else ()),
         *(_about_hours(clocks, kind) if "hours" in open_options else ()),
         *_about_states(register, states, kind),
     ]
@@ -70,6 +71,28 @@ def check(
             + "".join(f"- {question}\n" for question in asked)
             + "If a column does not matter, add --ignore COLUMN. The layer remembers your options"
         )
+
+
+def check_new_states(failing: Mapping[str, list[str]], given: Options) -> dict[str, list[str]]:
+    """Return the values of each status that --where has left out, now or earlier.
+
+    Raise FileError if a remembered condition leaves out a value that the operator has not seen. A
+    permit may go from "Issued" to "In progress" just when its works begin.
+    """
+    known = dict(given.passed_over or {})
+    for heading, texts in failing.items():
+        if not re.search(_OF_STATUS, headings.words(heading)):
+            continue
+        seen = set(known.get(heading, ()))
+        unseen = [text for text in texts if text.strip().casefold() not in seen]
+        doubtful = [text for text in unseen if not re.search(_NOT_IN_FORCE, text, re.IGNORECASE)]
+        if doubtful and "where" in given.remembered:
+            raise FileError(
+                f"has new values in {heading}, so nothing was changed: {usual_values(doubtful)}. "
+                "Give --where again, to take them or to leave them out"
+            )
+        known[heading] = sorted(seen | {text.strip().casefold() for text in unseen})
+    return known
 
 
 def _has_dates(column: Column) -> bool:
@@ -109,16 +132,29 @@ def _about_dates(columns: Sequence[Column], open_options: Collection[str]) -> It
         )
 
 
+def _about_missing_ends(register: Register, dates: Sequence[Column], ends: Origin) -> Iterator[str]:
+    texts = register.columns[ends.headings[0]] if ends.headings else []
+    endless = [row for row, text in enumerate(texts) if not text.strip()]
+    for column in dates:
+        others = register.columns[column.name]
+        if _OF_AN_END.search(column.words) and any(others[row].strip() for row in endless):
+            yield (
+                f"Some rows have no end in {ends.headings[0]}, but one in {column.name}. Name it, "
+                "as in --ends DATE or --ends DATE+TIME, or they stay closed for ever."
+            )
+
+
 def _about_hours(columns: Sequence[Column], kind: Kind) -> Iterator[str]:
     if not columns:
         return
-    option = "--hours " + shlex.quote("+".join(column.name for column in columns[:2]))
+    days_first = sorted(columns[:3], key=lambda column: not has_weekdays(column))
+    option = "--hours " + shlex.quote("+".join(column.name for column in days_first))
     advice = {
         Kind.CLOSURES: f"If the ways are closed only in these hours of each day, add {option}. If "
         "a closure begins and ends at these times, add --starts DATE+TIME --ends DATE+TIME.",
         Kind.HELP: f"If these are the opening hours, add {option}.",
     }
-    yield f"It has times of day in {_examples(columns)}. {advice[kind]}"
+    yield f"It has times of day or weekdays in {_examples(columns)}. {advice[kind]}"
 
 
 def _about_states(register: Register, columns: Sequence[Column], kind: Kind) -> Iterator[str]:

@@ -13,6 +13,10 @@ _DOUBTS = {
             select count(distinct e.level) from core.road_closures as r
             inner join core.road_edges as e using (edge_id) where r.feature_id = f.feature_id)
         """,
+    "Closed until further notice, as they have no end": """
+        f.ends_at is null and l.layer_id in (
+            select layer_id from core.local_features where ends_at is not null)
+        """,
     "Already over": "f.ends_at < now()",
     "Shown with unknown hours, as they have none (add --hours 24/7 for always)": """
         l.kind = 'help' and f.opening_hours is null

@@ -47,6 +47,12 @@ def dba(town, shared_db):
         (("2027-03-01", "2027-03-31", "Mo-Fr 07:00-19:00"), ["03-05 12:00"], ["03-06 12:00"]),
         (("2027-03-01", "2027-03-31", "24 hours"), ["03-01 00:10", "03-31 23:50"], []),
         (("2027-03-01", "2027-03-31", "00:00:00 to 24:00"), ["03-31 23:50"], ["04-01 00:10"]),
+        ((None, "TBC", "Sat & Sun"), ["03-06 12:00"], ["03-05 12:00"]),
+        (
+            ("2027-03-01", "2027-03-31", "Monday to Friday to 9.30am-3.30pm"),
+            ["03-05 15:00"],
+            ["03-05 16:00", "03-06 12:00"],
+        ),
         ((None, None, "22:00-06:00"), ["12-24 23:00"], ["12-24 12:00"]),
     ],
 )
@@ -58,8 +64,10 @@ def test_a_closure_has_the_times_that_its_publisher_means(dba, period, closed, o
 
 
 def test_the_rows_that_cannot_be_read_are_named(dba):
-    faults = [{"ends_at": "TBC"}, {}, {"closed_hours": "9-5"}, {"closed_hours": "07:00"}]
-    named = "Feature 1 has the time 'TBC'.* Feature 3 has the hours '9-5'.* Feature 4 has the hours"
+    faults = [{"ends_at": "soon"}, {}, {"closed_hours": "9-5"}, {"closed_hours": "07:00"}]
+    named = (
+        "Feature 1 has the time 'soon'.* Feature 3 has the hours '9-5'.* Feature 4 has the hours"
+    )
     with pytest.raises(psycopg.errors.InvalidParameterValue, match=named):
         replace(dba, "works", "closures", *(UNDERPASS | fault for fault in faults))
 

@@ -53,6 +53,8 @@ def test_a_status_is_asked_about_once_and_chooses_the_rows(run, shared_db, tmp_p
     assert "replace one of permits with --layer" in run("import", "layer", path, code=2)
     run("import", "layer", path, "--layer", "permits")
     assert closed(shared_db) == ["Alley"]
+    begun = write_csv(tmp_path / "b.csv", "wkt,PermitStatus,Part", [(ALLEY, "Begun", "Sidewalk")])
+    assert "new values in PermitStatus" in run("import", "layer", begun, "--layer=permits", code=2)
     run("import", "layer", path, "--layer", "permits", "--where", "", "--ignore=PermitStatus,Part")
     assert closed(shared_db) == ["Alley", "Underpass"]
 
@@ -67,6 +69,8 @@ def test_a_status_is_asked_about_once_and_chooses_the_rows(run, shared_db, tmp_p
         ("closures", "Footway closed", "No"),
         ("lamps", "Regime", "Part night, off 00:00-05:30"),
         ("lamps", "Zustand", "Removed"),
+        ("closures", "Days", "Mon-Fri"),
+        ("help", "Working", "No"),
         ("help", "Note", "Out of order"),
     ],
 )
@@ -92,6 +96,19 @@ def test_daily_hours_leave_the_way_open_at_night(run, shared_db, tmp_path):
     run(*command, "--hours=", "--starts", "START_DATE+START_TIME", "--ends", "END_DATE+END_TIME")
     assert length(shared_db, WEST, EAST, "2027-03-19T23:00Z") == 600
     assert length(shared_db, WEST, EAST, "2027-03-20T19:30Z") == 400
+
+
+def test_a_column_of_times_may_repeat_the_date_or_be_empty(run, tmp_path):
+    day = "2027-07-11T00:00:00.000Z"
+    rows = [(ALLEY, "A", day, time) for time in ("2027-07-11T09:30:00.000Z", "7:00 PM", "")]
+    path = write_csv(tmp_path / "a.csv", "wkt,Site,end_date,end_time", rows)
+    command = ("import", "layer", path, "--kind", "closures", "--name", "Site", "--starts", "")
+    assert "but one in end_date" in run(*command, "--ends", "end_time", code=2)
+    run(*command, "--ends", "end_date+end_time")
+    ends = [each["ends_at"] for each in json.loads(run("layers", "show", "a", "--json"))]
+    assert ends == ["2027-07-11 10:30", "2027-07-11 19:00", "2027-07-12 00:00"]
+    write_csv(path, "wkt,Place,end_date,end_time", rows)
+    assert "has no column Site" in run("import", "layer", path, code=2)
 
 
 def test_a_work_zone_feed_closes_only_what_is_closed_to_walkers(run, shared_db, tmp_path):

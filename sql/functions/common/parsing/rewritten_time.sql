@@ -43,7 +43,8 @@ begin
     v_text := regexp_replace(rtrim(v_text), '^([\d/.-]+)(, ?|t)(?=\d)', '\1 ');
     v_text := regexp_replace(v_text, '^(\d{4})(\d\d)(\d\d)(?= )', '\1-\2-\3');
     v_text := regexp_replace(v_text, '^([\d/.-]+ \d\d)(\d\d)(\d\d)?(?!\d)', '\1:\2:\3');
-    v_text := regexp_replace(v_text, '^([\d/.-]+ \d\d?) ?([ap])', '\1:00 \2'); -- 2019-03-05 7pm
+    -- Handle "7pm" and "7.30pm".
+    v_text := regexp_replace(regexp_replace(v_text, '^([\d/.-]+ \d\d?) ?([ap])', '\1:00 \2'), '(\.\d\d)([ap])', '\1 \2');
     v_clock := substring(v_text from '( \d\d?\.\d\d(?:\.\d\d(?:\.\d+)?)?)(?: |$)');
     v_text := coalesce(replace(v_text, v_clock, regexp_replace(regexp_replace(v_clock, '\.', ':'), '\.', ':')), v_text);
     v_text := regexp_replace(regexp_replace(v_text, ':(?!\d)', ''), '(?<=\d) ?([ap])(m|\. ?m)?\.?(?= |$)', ' \1m');

@@ -10,12 +10,16 @@ with given as materialized (
     select
         f.ordinality as nth,
         f.starts_at,
+        f.start_time,
         f.ends_at,
+        f.end_time,
         nullif(core.trim_field(f.closed_hours), '') as written_hours,
         core.usual_hours(f.closed_hours) as hours
     from
         rows from (
-            jsonb_to_recordset(p_features) as (starts_at text, ends_at text, closed_hours text)
+            jsonb_to_recordset(p_features) as (
+                starts_at text, start_time text, ends_at text, end_time text, closed_hours text
+            )
         ) with ordinality as f
 ),
 
@@ -23,14 +27,15 @@ times as materialized (
     select
         g.nth,
         w.is_end,
-        w.written,
+        concat_ws(' ', w.written, w.time_of_day) as written,
         t.moment,
         t.midnight_of,
         t.has_clock,
         t.is_readable
     from given as g
-    cross join lateral (values (false, g.starts_at), (true, g.ends_at)) as w (is_end, written)
-    cross join lateral core.closure_time(w.written, p_time_zone) as t
+    cross join lateral (values (false, g.starts_at, g.start_time), (true, g.ends_at, g.end_time))
+        as w (is_end, written, time_of_day)
+    cross join lateral core.closure_time(w.written, w.time_of_day, p_time_zone) as t
 ),
 
 -- A GIS stores a date as its midnight. But beside real times, one or two midnights are real too.

@@ -17,7 +17,7 @@ begin
     with given as materialized (
         select
             f.ordinality as nth, coalesce(f.row, 'Feature ' || f.ordinality) as label,
-            nullif(trim(f.name), '') as name, sign(f.level) as level,
+            nullif(trim(f.name), '') as name, sign(nullif(f.level, '')::numeric) as level,
             st_force2d(case
                 when st_srid(f.geom) in (0, 4326) then st_setsrid(f.geom, 4326) else st_transform(f.geom, 4326)
             end) as geom,
@@ -27,7 +27,7 @@ begin
             end as opening_hours,
             f.open_minutes, f.unknown_minutes, f.first_week, f.week_schedules
         from rows from (jsonb_to_recordset(p_features) as (
-            geom geometry, name text, level numeric, opening_hours text, open_minutes int4multirange[],
+            geom geometry, name text, level text, opening_hours text, open_minutes int4multirange[],
             unknown_minutes int4multirange[], first_week date, week_schedules smallint[], "row" text
         )) with ordinality as f
     ),
