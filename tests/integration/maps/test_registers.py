@@ -186,7 +186,10 @@ def test_washingtons_permits_close_their_ways_in_their_hours(washington_db):
             place
             for place, permit in permits
             if permit["EFFECTIVEDATETIME"][:10] <= day <= permit["EXPIRATIONDATETIME"][:10]
-            and permit["PARKINGSTARTTIME"] < "12:10" < permit["PARKINGENDTIME"]
+            and (
+                permit["PARKINGSTARTTIME"] < "12:10" < permit["PARKINGENDTIME"]
+                or permit["PARKINGSTARTTIME"] == permit["PARKINGENDTIME"] < "12:10"  # All day.
+            )
         }
         assert set(washington_db.execute(in_force, [f"{day} 12:10-04"])) == at_noon & on_the_map
         assert len(at_noon & on_the_map) > 5

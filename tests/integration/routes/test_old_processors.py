@@ -19,7 +19,8 @@ from tests.support.waiting import eventually
 TRIP = {"from_lon": -1.991, "from_lat": 51.213, "to_lon": -1.972, "to_lat": 51.226}
 
 pytestmark = [
-    pytest.mark.xdist_group("washington"),  # That group has imported the demo city too.
+    # The emulated start needs half of the time limit in CPU, so nothing may run beside it.
+    pytest.mark.servers,
     pytest.mark.skipif(
         platform.machine() != "x86_64" or not shutil.which("qemu-x86_64"),
         reason="needs qemu-x86_64 (Debian's qemu-user) on an x86 machine",
