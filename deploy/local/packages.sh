@@ -49,6 +49,7 @@ wanted() {
         wanted clock "$2"
         echo webkit2gtk-driver xvfb # for the browser tests in Safari's engine
         echo kannel kannel-extras # an SMS gateway, and its fake SMS centre
+        echo qemu-user # emulation of old processors
         return
     fi
     if [ "$1" = clock ]; then
@@ -73,7 +74,7 @@ wanted() {
     fi
     echo "postgresql-$2-pgtap" "postgresql-$2-plpgsql-check" faketime nftables
     [ "$1" != test ] || lacks_chromium || echo chromium chromium-headless-shell # for the browser tests
-    [ "$1" != test ] || echo prometheus qemu-user # promtool; emulation of old processors
+    [ "$1" != test ] || echo prometheus # promtool
     [ "$1" != test ] || echo gdal-bin # ogr2ogr, with which analysts export views
     [ "$1" != test ] || echo graphviz # draws the tables for `saferoute reference`
     [ "$1" != test ] || echo git # for the tests of migrations and of the wheel
