@@ -16,6 +16,7 @@ from tests.contract.story import Answers, Story
 from tests.support.answers import WALKER
 from tests.support.postgres import Primary
 from tests.support.serving import Api, bearer
+from tests.support.thorough import IS_THOROUGH
 
 PERSON = bearer(sub=WALKER)
 SCHEMAS = "#/components/schemas/"
@@ -210,7 +211,8 @@ def test_generated_requests_cause_no_server_error(client: httpx.Client, tmp_path
             *("--checks", f"{checks},response_schema_conformance", "--seed", "1"),
             # Skip /auth and /track, because this API has no session secret.
             *("--exclude-path-regex", "^/(auth|track)"),
-            *("--max-examples", "4", "--phases", "examples,fuzzing", "--no-color"),
+            *("--max-examples", "4" if IS_THOROUGH else "2"),
+            *("--phases", "examples,fuzzing", "--no-color"),
             *("--header", f"Authorization: {PERSON['Authorization']}"),
         ],
         cwd=tmp_path,

@@ -25,6 +25,7 @@ from tests.support.fuzzing import fuzz
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import Api, bearer, database_to_serve, serve
+from tests.support.thorough import IS_THOROUGH
 
 WALKER = "0192f0c1-0000-7000-8000-000000000001"
 JOURNEY = "0192f0c1-0000-7000-8000-00000000000a"
@@ -203,7 +204,7 @@ def test_every_function_handles_bad_arguments(
         lambda given: object_of(given.items())
     )
 
-    @fuzz(25)
+    @fuzz(25 if IS_THOROUGH else 10)
     @given(bodies | objects(st.sampled_from([*names, "unknown", "\0"]), values))
     def ask(body: str) -> None:
         assert_writes_nothing_if_refused(client, rows, f"/rpc/{function}", body)

@@ -10,4 +10,3 @@ SAFEROUTE_TEST_THOROUGH=1 plays many more of them, which takes some minutes.
 import os
 
 SEED = int(os.environ.get("SAFEROUTE_TEST_SEED", "1"))
-IS_THOROUGH = bool(os.environ.get("SAFEROUTE_TEST_THOROUGH"))

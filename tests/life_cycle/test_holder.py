@@ -10,13 +10,14 @@ import httpx
 import psycopg
 import pytest
 
-from tests.life_cycle import IS_THOROUGH, SEED
+from tests.life_cycle import SEED
 from tests.life_cycle import walker as openings
 from tests.life_cycle.calls import CODE_ARGUMENTS, NEW_CODES, Call, Dice, calls_of, deal
 from tests.life_cycle.phone import MANNERS, Phone
 from tests.life_cycle.town import Town
 from tests.life_cycle.walker import CANCEL_CODE, CONTACTS, HER_WORDS, WRONG_CODE, Walker, begin
 from tests.life_cycle.worlds import facts
+from tests.support.thorough import IS_THOROUGH
 
 OPENINGS = (
     openings.sos,

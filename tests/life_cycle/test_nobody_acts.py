@@ -7,11 +7,12 @@ from random import Random
 
 import psycopg
 
-from tests.life_cycle import IS_THOROUGH, SEED
+from tests.life_cycle import SEED
 from tests.life_cycle import walker as openings
 from tests.life_cycle.calls import Dice, calls_of, deal
 from tests.life_cycle.town import Town
 from tests.life_cycle.walker import CANCEL_CODE, CONTACTS, DURESS_CODE, WRONG_CODE, Walker, begin
+from tests.support.thorough import IS_THOROUGH
 
 OPENINGS = (
     openings.planned,

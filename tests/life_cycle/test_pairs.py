@@ -9,12 +9,13 @@ from random import Random
 
 import pytest
 
-from tests.life_cycle import IS_THOROUGH, SEED
+from tests.life_cycle import SEED
 from tests.life_cycle import walker as openings
 from tests.life_cycle.calls import Dice, calls_of
 from tests.life_cycle.sessions import DEADLOCK, Footprint, Result, Sessions, sessions
 from tests.life_cycle.town import Town
 from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE, WRONG_CODE, Opening, Walker, begin
+from tests.support.thorough import IS_THOROUGH
 
 ALARM_TABLES = {"alerts", "alert_deliveries", "owed_messages", "watches"}
 if IS_THOROUGH:

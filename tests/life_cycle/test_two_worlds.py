@@ -8,7 +8,7 @@ from random import Random
 import httpx
 import pytest
 
-from tests.life_cycle import IS_THOROUGH, SEED
+from tests.life_cycle import SEED
 from tests.life_cycle import walker as openings
 from tests.life_cycle.calls import NEW_CODES, Call, calls_of, deal
 from tests.life_cycle.phone import MANNERS
@@ -16,6 +16,7 @@ from tests.life_cycle.town import Town
 from tests.life_cycle.walker import WRONG_CODE, Opening
 from tests.life_cycle.worlds import GIVEN_CODE, SECRET_CODE, Step, Worlds
 from tests.support.plain_redis import connect
+from tests.support.thorough import IS_THOROUGH
 
 OPENINGS = (openings.sos, openings.alarm, openings.acknowledged, openings.countdown)
 ROUNDS = 12 if IS_THOROUGH else 1

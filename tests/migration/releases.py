@@ -27,8 +27,9 @@ from tests.migration.dump import psql
 from tests.support import named_town
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, RUN_FOLDER, Primary, copied_server
-from tests.support.shared import shared
+from tests.support.shared import SHARED, shared
 from tests.support.skips import require_mark
+from tests.support.thorough import IS_THOROUGH
 
 RELEASES = {
     # Maps each release's commit to the Python import statements that load its schema installer and
@@ -55,6 +56,8 @@ PREVIOUS = list(RELEASES)[-1]
 OLDER = list(RELEASES)[-2]
 """The newest release whose programs must stop for an upgrade."""
 DUMPS = [f"{release}.dump" for release in RELEASES]
+REBUILT = list(RELEASES) if IS_THOROUGH or not SHARED.exists() else ["6ff6b81", "9f1e343", PREVIOUS]
+"""The releases that are also installed from the git history. Each has its dump anyway."""
 DATABASE = "saferoute"
 
 WALKER = "00000000-0000-4000-8000-0000000000aa"

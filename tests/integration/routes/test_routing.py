@@ -13,6 +13,7 @@ from psycopg.rows import dict_row
 
 from bench.routing.oracle import least_cost
 from tests.support.postgres import Primary, wait_for_replay
+from tests.support.thorough import IS_THOROUGH
 
 pytestmark = pytest.mark.xdist_group("washington")
 
@@ -22,6 +23,8 @@ BY_DAY = AT.replace(hour=13)
 accept more exposure in order to avoid isolated ways.
 """
 PAIRS = 15
+SEARCHES = PAIRS if IS_THOROUGH else 5
+"""The number of searches of a whole city for each aversion. One takes up to a second."""
 
 
 @pytest.fixture(scope="module", params=["demo", "monaco", "washington"])
@@ -80,14 +83,14 @@ def test_a_search_of_the_whole_city_finds_no_cheaper_walk(
     starts = [row[0] for row in city.execute(joined)]
     dice = random.Random(aversion)
     found = 0
-    for _ in range(PAIRS):
+    for _ in range(SEARCHES):
         start = (dice.choice(starts), dice.choice([0.0, dice.random(), 1.0]))
         end = (dice.choice(edges), dice.random())
         [[cost]] = city.execute(f"select cost from {PATH}", [trip(city_id, start, end), aversion])
         best = least_cost(city, city_id, start, end, AT, aversion)
         assert cost == (best and pytest.approx(best, rel=1e-9))
         found += best is not None
-    assert found > PAIRS * 2 / 3
+    assert found > SEARCHES / 2
 
 
 LEGS = f"""

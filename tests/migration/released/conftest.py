@@ -12,7 +12,7 @@ from ops.database.schema.migrations import known
 from ops.database.schema.upgrade import bring_up_to_date, state_of
 from tests.migration.awkward_rows import add_awkward_rows
 from tests.migration.released.upgrades import Upgrade, crime_totals, rows_of
-from tests.migration.releases import DATABASE, DUMPS, RELEASES, server_of
+from tests.migration.releases import DATABASE, DUMPS, REBUILT, server_of
 
 
 @pytest.fixture(scope="package")
@@ -33,7 +33,7 @@ def upgrade_of(cluster_directory: Path) -> Iterator[Callable[[str], Upgrade]]:
         yield upgrade
 
 
-@pytest.fixture(params=[*RELEASES, *DUMPS])
+@pytest.fixture(params=[*REBUILT, *DUMPS])
 def upgrade(upgrade_of: Callable[[str], Upgrade], request: pytest.FixtureRequest) -> Upgrade:
     return upgrade_of(request.param)
 

@@ -4,7 +4,7 @@ import psycopg
 import pytest
 
 from tests.migration.released.upgrades import only
-from tests.migration.releases import ALERT, RELEASES, WALKER, call
+from tests.migration.releases import ALERT, REBUILT, WALKER, call
 
 pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
@@ -19,7 +19,7 @@ CALLS_FOR_HELP = "7763a880-94f3-476c-9f87-e83feb17dd17"
 @pytest.mark.parametrize(
     ("upgrade", "walker", "alert"),
     [
-        *((release, WALKER, ALERT) for release in RELEASES),
+        *((release, WALKER, ALERT) for release in REBUILT),
         (
             "6ff6b81.dump",
             "00000000-0000-4000-8000-000000000001",

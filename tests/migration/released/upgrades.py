@@ -22,9 +22,15 @@ CHANGED = {
         "street_density",
         "assumed_all_density",
         "assumed_street_density",
+        # Alleys and unlit paths cost more.
+        "night_penalty",
+        "quiet_penalty",
+        "unlit_penalty",
     },
     # A sidewalk gets the lighting of its street.
-    "core.road_edges": {"is_lit"},
+    # A lit way may become isolated.
+    "core.road_edges": {"is_lit", "isolation", "isolation_reason", "has_shops"},
+    "core.cities": {"layers_changed_at"},
     # Opening hours that may have been misread become unknown.
     "core.places": {"open_minutes"},
     # A phone number that was stored with an extra zero after the country code is corrected.

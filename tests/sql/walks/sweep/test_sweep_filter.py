@@ -5,7 +5,6 @@
 
 import json
 import math
-import os
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from datetime import datetime, timedelta
@@ -19,7 +18,9 @@ import psycopg
 import pytest
 from psycopg.rows import dict_row
 
-SEEDS = range(10 if os.environ.get("SAFEROUTE_TEST_THOROUGH") else 1)
+from tests.support.thorough import IS_THOROUGH
+
+SEEDS = range(10 if IS_THOROUGH else 1)
 WALKS, SECONDS, DAY = 110, 600, 86400
 VARIED = 60
 """The further walks go straight and upload often, so that checks are skipped until their mishap."""
