@@ -83,13 +83,39 @@ DRIFT = (
 """The tests of `make drift`, which compare generated files and hand-kept lists with the sources."""
 BROWSER = ("contract/pages/", "manual/test_site.py", "profile/test_playground.py")
 """The tests that drive a browser, which needs much of the CPU itself."""
+LONG = (
+    "contract/people/test_generated_client.py",
+    "dba/test_peculiar_database.py",
+    "growth/",
+    "install/test_strangers_clone.py",
+    "integration/crime/feeds/test_commands.py",
+    "integration/crime/feeds/test_contents.py",
+    "integration/crime/test_crime_corrections.py",
+    "integration/crime/test_crime_editions.py",
+    "integration/crime/test_crime_placeholders.py",
+    "integration/crime/test_thin_rim.py",
+    "integration/messaging/test_own_words.py",
+    "integration/operations/test_backup_gaps.py",
+    "integration/operations/test_backup_remedies.py",
+    "integration/operations/test_backup_verification.py",
+    "integration/operations/test_repair.py",
+    "integration/partitions/test_retired_crimes.py",
+    "migration/test_decisions.py",
+    "migration/test_private_crimes.py",
+    "migration/test_trafficking.py",
+)
+"""Slow tests of rare cases, which `.ci/run` runs only if their part is named.
+
+With them, all parts in a row take 90 minutes on two slow cores. Keep the alarm's tests out of here.
+"""
 _PREFIXES = {
     "drift": tuple(f"tests/{entry}" for entry in DRIFT),
     "first": tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries),
     "browser": tuple(f"tests/{entry}" for entry in BROWSER),
+    "long": tuple(f"tests/{entry}" for entry in LONG),
 }
-TIERS = ("drift", "first", "browser", "rest", "second", "core")
-"""Each test of the main suite is in one of the first four tiers.
+TIERS = ("drift", "first", "browser", "rest", "long", "second", "core")
+"""Each test of the main suite is in one of the first five tiers.
 
 `second` is all that `first` leaves out. `core` has the tests with that mark, and needs `-m core`.
 """
@@ -105,7 +131,8 @@ def _tiers_of(item: pytest.Item) -> tuple[str, ...]:
     is_slow = item.nodeid.removeprefix("tests/").startswith(SLOW)
     if item.nodeid.startswith(_PREFIXES["first"]) and not is_slow:
         return ("first",)
-    return "browser" if item.nodeid.startswith(_PREFIXES["browser"]) else "rest", "second"
+    named = (tier for tier in ("browser", "long") if item.nodeid.startswith(_PREFIXES[tier]))
+    return next(named, "rest"), "second"
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

@@ -17,7 +17,7 @@ jobs:
       matrix:
         script: >-
           ${{ fromJSON(github.event_name == 'schedule' && '["nightly"]'
-          || '["run drift", "run lint", "run test", "run browser", "run rest", "run core"]') }}
+          || '["run drift", "run lint", "run test", "run browser", "run rest", "run core", "run long"]') }}
     runs-on: ubuntu-latest
     container:
       # This is Debian 12 with Python and git, without which the checkout would have no history.

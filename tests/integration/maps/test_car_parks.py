@@ -45,14 +45,14 @@ from core.road_edges as e where name = %s
 
 @pytest.fixture(scope="module")
 def town(shared_database, tmp_path_factory):
-    """Draw lit ways of 200 m that leave one street. Half of each lies in its scene's area."""
+    """Draw lit ways of 200 m that leave one street. Most of each lies in its scene's area."""
     sketch = Sketch()
     ways = [(area, way) for area, way, _ in SCENES] + [("", way) for way, _ in WITHOUT_OUTLINE]
     sketch.way("highway=residential", *((200 * n, 0) for n in range(len(ways))))
     for n, (area, way) in enumerate(ways):
         sketch.way(f"{way}|lit=yes|name=Way {n}", (200 * n, 0), (200 * n, 200))
         if area:
-            sketch.box(f"{area}|opening_hours=07:00-20:00", 200 * n - 30, 45, 200 * n + 30, 145)
+            sketch.box(f"{area}|opening_hours=07:00-20:00", 200 * n - 30, 45, 200 * n + 30, 185)
     sketch.way(f"{FOOTWAY}|lit=yes|name=Along the wall", (0, 0), (29, 45), (29, 145))
     path = sketch.write(tmp_path_factory.mktemp("map") / "town.osm")
     osm.load(shared_database, path, "Town", "Europe/London")
@@ -62,7 +62,8 @@ def town(shared_database, tmp_path_factory):
 def test_only_the_ways_inside_are_isolated_and_closed(town, shared_db, area, way, is_inside):
     name = f"Way {SCENES.index((area, way, is_inside))}"
     [(share, closes)] = shared_db.execute(FACTS, [name])
-    assert 0.5 <= share < 1 if is_inside else share == 0
+    assert share >= 0.5 if is_inside else share == 0
+    assert share < 1 or "service" in way, "Outside, only a service road is isolated."
     assert closes == is_inside
 
 

@@ -73,7 +73,7 @@ def fill_database(town: Town, folder: Path) -> None:
     for words in (
         ("osm", write_map(folder / "town.osm.pbf", GRID), "--city", "Town"),
         ("areas", folder / "wards.geojson"),
-        ("layer", folder / "wards.geojson", "--kind", "closures", "--layer", "works"),
+        ("layer", folder / "wards.geojson", "--kind", "closures", "--layer", "works", "--yes"),
         ("crime", folder / "crimes.csv", "--city", "Town", *columns),
     ):
         done = saferoute_here("import", *words)

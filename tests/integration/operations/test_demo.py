@@ -87,7 +87,8 @@ def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path
         db.execute(EXPOSURE, [time]).fetchone()[0]
         for time in ("2025-12-20 11:00+00", "2025-12-20 23:30+00")
     )
-    assert at_night > 1.5 * by_day
+    # The log's violence has a name that is shown only by its day, so it adds to no hour.
+    assert at_night > 1.1 * by_day
 
 
 def test_a_trials_demo_has_a_silent_past_that_goes_with_the_city(

@@ -42,6 +42,8 @@ RENEWED = {
     "core.watch_transitions",
     # A city is indexed again if a street has a number in its name.
     "core.search_entries",
+    # The overview shows the isolation of lit roads.
+    "core.overview_lines",
     # The risk is calculated again, from the crimes as they are shown. test_cities.py checks it.
     "core.cell_densities",
     "core.city_cells",

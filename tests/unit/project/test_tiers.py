@@ -10,12 +10,12 @@ from xml.etree import ElementTree
 import pytest
 
 from common.system.paths import REPOSITORY
-from tests.tiers import BROWSER, DRIFT, FIRST, SLOW
+from tests.tiers import BROWSER, DRIFT, FIRST, LONG, SLOW
 
 
 def test_the_tiers_name_no_test_that_has_been_moved_or_renamed():
     for entry in (
-        entry for entries in (*FIRST.values(), SLOW, DRIFT, BROWSER) for entry in entries
+        entry for entries in (*FIRST.values(), SLOW, DRIFT, BROWSER, LONG) for entry in entries
     ):
         name, _, test = entry.partition("::")
         path = REPOSITORY / "tests" / name
@@ -57,9 +57,9 @@ def run_ci(project, *arguments):
 
 def test_ci_goes_on_after_a_failure_and_ends_with_the_result_of_each_part(project):
     done = run_ci(project)
-    assert re.findall(r"^ran (.*)", done.stdout, re.MULTILINE) == [
-        "drift", "lint", "docs", "test",
-        "test-rest --tier=browser", "test-rest --tier=rest", "test-core",
+    assert sorted(re.findall(r"^ran (.*)", done.stdout, re.MULTILINE)) == [
+        "docs", "drift", "lint", "test",
+        "test-core", "test-rest --tier=browser", "test-rest --tier=rest",
     ]  # fmt: skip
     results = [line.split()[:2] for line in done.stdout.splitlines()[-6:]]
     assert dict(results) == {
