@@ -28,6 +28,11 @@ WITHOUT_VALUE = {
     *("OsrmRoute.legs.steps.maneuver.roundabout_side", "sign_up_policy.domains"),
     *("Routes.start_obstacle", "Routes.end_obstacle", "Route.properties.closures"),
     *("Safety.closures", "RouteClosure", "HelpNearby.places_without_walk"),
+    *(
+        f"HelpNearby.places_without_walk.{name}"
+        for name in ("name", "kind", "lon", "lat", "address", "distance_m", "status")
+    ),
+    *("HelpNearby.places_without_walk.open_until", "HelpNearby.places_without_walk.opening_hours"),
     *(f"RouteClosure.{name}" for name in ("relation", "name", "street", "lon", "lat")),
     *("HelpNearby.places.start_obstacle", "HelpNearby.places.end_obstacle"),
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name", "ToldAlert.other_alarm"),

@@ -23,6 +23,7 @@ CHANGED = {
         "assumed_all_density",
         "assumed_street_density",
         # Alleys and unlit paths cost more.
+        "base_penalty",
         "night_penalty",
         "quiet_penalty",
         "unlit_penalty",
