@@ -56,8 +56,11 @@ PREVIOUS = list(RELEASES)[-1]
 OLDER = list(RELEASES)[-2]
 """The newest release whose programs must stop for an upgrade."""
 DUMPS = [f"{release}.dump" for release in RELEASES]
-REBUILT = list(RELEASES) if IS_THOROUGH or not SHARED.exists() else ["6ff6b81", "9f1e343", PREVIOUS]
-"""The releases that are also installed from the git history. Each has its dump anyway."""
+REBUILT = list(RELEASES) if IS_THOROUGH or not SHARED.exists() else [*list(RELEASES)[:3], PREVIOUS]
+"""The releases that are installed from the git history, besides the dump that each one has.
+
+Some tests need rows that only the three oldest can be given.
+"""
 DATABASE = "saferoute"
 
 WALKER = "00000000-0000-4000-8000-0000000000aa"

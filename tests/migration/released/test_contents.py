@@ -13,7 +13,7 @@ from ops.database.schema.upgrade import state_of
 from tests.migration.awkward_rows import CUSTOM_TEXTS, CUSTOMIZED, NUMBERS
 from tests.migration.dump import roles, rows, schema_text
 from tests.migration.released.upgrades import RENAMED, Upgrade, only, table_rows
-from tests.migration.releases import DATABASE, REBUILT
+from tests.migration.releases import DATABASE
 
 pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
@@ -219,7 +219,7 @@ def test_customized_forecast_inputs_and_prices_are_kept(migrated: psycopg.Connec
     assert kept.fetchall() == [(2000, 9)]
 
 
-@only("266efe9.dump", REBUILT[0])
+@only("266efe9", "266efe9.dump")
 def test_numbers_with_an_extra_zero_are_corrected(migrated: psycopg.Connection) -> None:
     found = migrated.execute(
         "select right(user_id::text, 1)::integer, address from core.contacts where name = 'Our Mum'"
