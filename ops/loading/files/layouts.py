@@ -1,4 +1,4 @@
-"""What a reader of tables must know about the columns that its caller needs."""
+"""The interface by which a reader of tables finds the columns that its caller needs."""
 
 from collections.abc import Sequence
 from typing import Protocol

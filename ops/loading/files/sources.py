@@ -23,7 +23,7 @@ class Sought:
     """The files that a command takes from a folder or an archive."""
 
     noun: str
-    """What an error calls such a file."""
+    """The name for such a file in error messages."""
     suffixes: Sequence[str]
     """Patterns such as `csv|tsv`. The first one that matches any file is used."""
 

@@ -27,7 +27,7 @@ class Selection:
     """The numbers of the other rows, by the reason."""
     notes: list[str]
     options: dict[str, Any]
-    """What the layer remembers."""
+    """The options that the layer keeps for its next file."""
 
 
 def select(connection: psycopg.Connection, register: Register, given: Options) -> Selection:

@@ -20,7 +20,7 @@ class Register:
     """An array of shapes, in degrees if their system is known. An unreadable one is None."""
     columns: dict[str, list[str]]
     labels: list[str]
-    """What a message calls each row, such as "Line 5"."""
+    """The name of each row in messages, such as "Line 5"."""
     name: str | None = None
     """The name of the file's own layer, if it is a GeoPackage."""
 
